@@ -19,7 +19,6 @@ pub struct AuditPage {
     /// Number of matching events.
     pub matched: u32,
     /// The query parameter that is invalid, if any.
-    #[serde(rename = "fault")]
     pub invalid_field: Option<String>,
     /// The result of verification, if requested.
     pub chain: Option<ChainStatus>,

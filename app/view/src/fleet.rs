@@ -109,9 +109,7 @@ pub struct FleetRow {
     /// When `health` last changed.
     pub since: Timestamp,
     /// The intended change that explains the reduced health, if any.
-    #[serde(rename = "underway")]
     pub maintenance: Option<Maintenance>,
-    #[serde(rename = "strip")]
     pub quorum_bar: QuorumBar,
     /// How many more voters can fail. `None` without a quorum or if unknown.
     pub survives: Option<u16>,
@@ -124,7 +122,6 @@ pub struct FleetRow {
     pub clients: Option<u32>,
     /// The reason that the ensemble needs attention or is stopped, in each language. Rendered on
     /// the server, so that the browser needn't load the messages of all findings.
-    #[serde(rename = "why")]
     pub summary: [String; 2],
     /// The running operation.
     pub operation: Option<OperationRow>,

@@ -20,7 +20,6 @@ use crate::{
 pub struct LiveEvent<P> {
     /// The server's clock.
     pub now: Timestamp,
-    #[serde(rename = "news")]
     pub update: LiveUpdate<P>,
 }
 
@@ -35,7 +34,6 @@ pub enum LiveUpdate<P> {
     /// The stream's subject no longer exists.
     Gone,
     /// Nothing changed, but the stream is alive.
-    #[serde(rename = "beat")]
     Heartbeat,
 }
 
@@ -45,10 +43,8 @@ pub struct ZnodeUpdate {
     pub status: EnsembleStatus,
     /// The znode on the page.
     pub path: ZnodePath,
-    #[serde(rename = "now")]
     pub state: ZnodeState,
     /// The rows of the tree that have changed since the stream started.
-    #[serde(rename = "moved")]
     pub changed: Vec<(ZnodePath, ZnodeRowChange)>,
 }
 
@@ -59,7 +55,6 @@ pub enum ZnodeState {
     /// No member has reported yet.
     #[default]
     Unknown,
-    #[serde(rename = "there")]
     Exists(Stat),
     Gone,
 }
@@ -69,7 +64,6 @@ pub enum ZnodeState {
 #[serde(rename_all = "snake_case")]
 pub enum FleetUpdate {
     /// The entire requested page.
-    #[serde(rename = "whole")]
     Full(Box<FleetPage>),
     /// Rows of that page that changed, and the counts.
     Rows { rows: Vec<FleetRow>, tally: Tally, clusters: Vec<ClusterState>, now: Timestamp },

@@ -30,10 +30,8 @@ pub struct PublishPage {
     /// The namespace of the Secrets.
     pub namespace: String,
     /// The maximum upload size.
-    #[serde(rename = "most")]
     pub max_bytes: usize,
     /// The archive that was just uploaded.
-    #[serde(rename = "reviewed")]
     pub upload: Option<CheckedUpload>,
 }
 

@@ -31,7 +31,6 @@ pub struct OperationPage {
     pub frame: Option<Box<EnsemblePage>>,
     /// The action that recovers from an unsuccessful operation, if there is one.
     #[serde(default)]
-    #[serde(rename = "way_out")]
     pub recovery: Option<ActionKind>,
     /// Server time when the page was built.
     pub now: Timestamp,

@@ -59,7 +59,6 @@ pub struct PointInTime {
     /// `None` if nothing was recorded for that time.
     pub state: Option<PastState>,
     /// The peaks of that minute, as one point.
-    #[serde(rename = "numbers")]
     pub metrics: Series,
     /// The changes in the preceding hour, likeliest cause first.
     pub suspects: Vec<Entry>,
@@ -74,7 +73,6 @@ pub struct TimelinePage {
     pub can_read_logs: bool,
     pub series: Series,
     /// Whether querying the configured Prometheus to fill gaps in `series` failed.
-    #[serde(rename = "lacks_prometheus")]
     pub prometheus_failed: bool,
     /// The peaks of all members a day earlier, in ranges of up to a day.
     pub yesterday: Vec<(Metric, Vec<Option<u32>>)>,
@@ -94,7 +92,6 @@ pub struct TimelinePage {
     /// The pods of present and past members.
     pub members: Vec<(String, MyId)>,
     /// Set if the user selected a time.
-    #[serde(rename = "then")]
     pub selected: Option<PointInTime>,
     pub window: TimeWindow,
 }

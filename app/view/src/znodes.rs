@@ -86,7 +86,6 @@ pub struct DataView {
     pub is_null: bool,
     /// The compression format and the decompressed size. The display modes show the decompressed
     /// bytes.
-    #[serde(rename = "packing")]
     pub compression: Option<(DataCompression, u64)>,
     /// The application format, if one was recognised.
     pub format: Option<DataFormat>,

@@ -49,7 +49,6 @@ pub struct UsersPage {
     /// The page number, starting at 1.
     pub page: u32,
     /// The password that was just generated.
-    #[serde(rename = "fresh")]
     pub new_secret: Option<OneTimeSecret>,
     /// The scopes that the form offers.
     pub scopes: Vec<String>,

@@ -34,7 +34,6 @@ pub struct CredentialsPage {
     /// The scopes that the form offers.
     pub scopes: Vec<String>,
     /// Whether an encryption key is configured, without which passwords cannot be stored.
-    #[serde(rename = "keeps_passwords")]
     pub can_store_passwords: bool,
     /// The server's time when the page was built.
     pub now: Timestamp,

@@ -22,7 +22,6 @@ pub struct AccessExplanation {
     pub scope: Scope,
     pub allowed: bool,
     /// The user's bindings and how each applies.
-    #[serde(rename = "own")]
     pub bindings: Vec<(Binding, RoleMatch)>,
     /// The roles that would grant the verb.
     pub roles: Vec<Role>,

@@ -14,7 +14,6 @@ pub struct Provider {
     /// The claim that groups are read from.
     pub groups_claim: String,
     /// The error from the last attempt to use the provider, if it failed.
-    #[serde(rename = "trouble")]
     pub failure: Option<String>,
 }
 
@@ -46,7 +45,6 @@ pub struct OidcPage {
     pub rules: Vec<GroupRule>,
     /// At most 50, most recent first. Empty for a scoped administrator, because claims are personal
     /// data.
-    #[serde(rename = "people")]
     pub users: Vec<OidcUser>,
     /// The total number of matching users.
     pub matched: u32,

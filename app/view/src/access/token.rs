@@ -33,12 +33,10 @@ pub struct TokensPage {
     /// Whether the viewer can open the users page.
     pub can_admin: bool,
     /// The viewer's bindings, which a token cannot exceed.
-    #[serde(rename = "own")]
     pub bindings: Vec<Binding>,
     /// The scopes to choose from.
     pub scopes: Vec<String>,
     /// The token that was just created.
-    #[serde(rename = "fresh")]
     pub new_secret: Option<OneTimeSecret>,
     /// Server time when the page was built.
     pub now: Timestamp,

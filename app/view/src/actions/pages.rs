@@ -37,7 +37,6 @@ pub struct CreatePage {
     pub custom_size: Rule,
     pub form: CreateForm,
     /// Empty on the first visit.
-    #[serde(rename = "faults")]
     pub errors: Vec<InvalidField>,
     /// The plan to review.
     pub plan: Option<Plan>,
@@ -54,7 +53,6 @@ pub struct ConfigurePage {
     pub settings: Vec<CurrentSetting>,
     pub form: ConfigureForm,
     /// Empty on the first visit.
-    #[serde(rename = "faults")]
     pub errors: Vec<InvalidField>,
     /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
@@ -78,7 +76,6 @@ pub struct PodTemplatePage {
     pub volume: CurrentVolume,
     pub form: PodForm,
     /// Empty on the first visit.
-    #[serde(rename = "faults")]
     pub errors: Vec<InvalidField>,
     /// The plan to review, or a plan that explains why no change is possible.
     pub plan: Option<Plan>,
@@ -96,7 +93,6 @@ pub struct RestartPage {
     pub driver: DriverKind,
     pub plan: Plan,
     /// All restart methods, Menagerie's own first.
-    #[serde(rename = "ways")]
     pub methods: Vec<RestartMethod>,
 }
 

@@ -15,7 +15,6 @@ pub struct CurrentPodField {
     /// `None` if unset.
     pub value: Option<String>,
     /// The reason that the field is read-only, if it is.
-    #[serde(rename = "refused")]
     pub read_only_reason: Option<ReadOnlyReason>,
 }
 

@@ -114,12 +114,10 @@ impl RulesPage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RuleRow {
     pub rule: Rule,
-    #[serde(rename = "in_force")]
     pub effective: RuleSettings,
     /// The worst member's current value.
     pub value: Option<u32>,
     /// Whether the rule's metric needs Prometheus and none is configured.
-    #[serde(rename = "lacks_source")]
     pub is_source_missing: bool,
     /// Number of firing alerts for this rule.
     pub firing: u32,

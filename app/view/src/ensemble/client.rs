@@ -71,10 +71,8 @@ pub struct Clients {
     /// Sorted by number of requests, descending.
     pub sessions: Vec<ClientSession>,
     /// Members that didn't report their sessions.
-    #[serde(rename = "silent")]
     pub unreachable: Vec<String>,
     /// A member's connection limit per address. 0 means unlimited, `None` unknown.
-    #[serde(rename = "most_per_address")]
     pub max_per_address: Option<u32>,
     /// When the members were queried.
     pub at: Timestamp,

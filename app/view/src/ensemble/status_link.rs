@@ -22,7 +22,6 @@ pub struct StatusLinksPage {
     /// The newest first.
     pub links: Vec<StatusLink>,
     /// The URL of the link that this request created, if any.
-    #[serde(rename = "fresh")]
     pub new_secret: Option<OneTimeSecret>,
 }
 

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FindingGroup {
     /// The affected ensembles, sorted by name. At most [`MAX_ROWS_PER_KIND`].
-    #[serde(rename = "found")]
     pub rows: Vec<FindingRow>,
     /// Total number of affected ensembles.
     pub ensembles: u32,

@@ -12,7 +12,6 @@ use crate::fleet::object_action::ObjectAction;
 /// The volumes left by deleted ensembles, and the hidden StatefulSets.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ObjectsPage {
-    #[serde(rename = "kept")]
     pub retained: Vec<RetainedRow>,
     pub hidden: Vec<HiddenRow>,
     /// `None` unless there is a store for backups, and the viewer administers a cluster.
@@ -25,7 +24,6 @@ pub struct ObjectsPage {
 /// The volumes of a deleted ensemble.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RetainedRow {
-    #[serde(rename = "kept")]
     pub retained: RetainedVolumes,
     /// `None` unless Menagerie deleted the ensemble.
     #[serde(default)]
@@ -61,7 +59,6 @@ pub struct ObjectQuery {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ObjectPlan {
     pub ensemble: EnsembleName,
-    #[serde(rename = "deed")]
     pub action: ObjectAction,
     /// The names of the objects that will be changed or deleted.
     pub objects: Vec<String>,

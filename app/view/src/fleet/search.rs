@@ -64,7 +64,6 @@ pub enum SearchHit {
     Operation {
         row: OperationRow,
     },
-    #[serde(rename = "Person")]
     User {
         name: String,
     },

@@ -26,7 +26,6 @@ pub struct OperatorPage {
     pub namespaces: Vec<String>,
     pub form: OperatorForm,
     /// Validation errors. Empty on the first visit.
-    #[serde(rename = "faults")]
     pub errors: Vec<InvalidField>,
     /// The plan, once the form is valid and a review was requested.
     pub plan: Option<OperatorPlan>,

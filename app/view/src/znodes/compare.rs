@@ -40,7 +40,6 @@ pub struct ComparePage {
     /// The number of branches skipped because an ACL hides them on either side.
     pub denied: u64,
     /// Whether the viewer may write to the other subtree.
-    #[serde(rename = "can_carry")]
     pub can_copy: bool,
     /// `None` without a policy.
     pub policy: Option<PolicyDecision>,
@@ -55,12 +54,9 @@ pub struct ComparePage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Difference {
     /// Empty for the roots of the subtrees.
-    #[serde(rename = "below")]
     pub relative_path: String,
     /// The data size in this subtree, or `None` if the znode is missing.
-    #[serde(rename = "here")]
     pub bytes: Option<u64>,
     /// The data size in the other subtree, or `None` if the znode is missing.
-    #[serde(rename = "there")]
     pub other_bytes: Option<u64>,
 }

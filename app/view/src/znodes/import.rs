@@ -10,10 +10,8 @@ use crate::znodes::{compare::Difference, reason::ReasonPrompt};
 pub struct ImportPage {
     pub ensemble: EnsembleName,
     /// The maximum file size.
-    #[serde(rename = "most")]
     pub max_bytes: u64,
     /// Set once a file has been uploaded.
-    #[serde(rename = "found")]
     pub preview: Option<ImportPreview>,
 }
 
@@ -43,7 +41,6 @@ pub struct ImportPreview {
     /// The first differences between the file and the existing znodes.
     pub rows: Vec<Difference>,
     /// Whether `rows` has all differences.
-    #[serde(rename = "is_all")]
     pub is_complete: bool,
     /// `None` without a policy.
     pub policy: Option<PolicyDecision>,

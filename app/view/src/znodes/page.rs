@@ -43,12 +43,10 @@ pub struct ZnodePage {
     #[serde(default)]
     pub acl_skipped: bool,
     /// The actions that the viewer's roles allow.
-    #[serde(rename = "deeds")]
     pub actions: Vec<ZnodeAction>,
     /// The latest changes made through Menagerie in this subtree. `None` if the database is
     /// unavailable.
     pub changes: Option<Vec<ZnodeChangeRecord>>,
-    #[serde(rename = "held")]
     pub ephemeral_owner: SessionOwner,
     /// The quota that applies, which may be set on an ancestor.
     #[serde(default)]
@@ -60,7 +58,6 @@ pub struct ZnodePage {
     /// The member through which this was read.
     pub member: Option<String>,
     /// The identities with which Menagerie was authenticated for this read.
-    #[serde(rename = "known_as")]
     pub identities: Vec<String>,
     pub read_at: Timestamp,
 }
@@ -78,7 +75,6 @@ pub enum SessionOwner {
         last_seen: Option<Box<KnownClient>>,
     },
     /// A client, and the number of ephemeral znodes across all its sessions.
-    #[serde(rename = "by")]
     Client { client: Box<ClientSession>, znodes: u64 },
 }
 
@@ -95,7 +91,6 @@ pub enum QueueKind {
 pub struct Queue {
     pub kind: QueueKind,
     /// The head of the queue. The first entry holds the lock or is the leader.
-    #[serde(rename = "places")]
     pub entries: Vec<QueueEntry>,
     /// The length of the whole queue.
     pub total: u64,
@@ -120,14 +115,12 @@ pub struct QueueEntry {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ZnodeChangePage {
     pub ensemble: EnsembleName,
-    #[serde(rename = "deed")]
     pub action: ZnodeAction,
     pub path: ZnodePath,
     pub stat: Stat,
     /// The form, filled with the user's input or the current values.
     pub form: ZnodeForm,
     /// Set if the change also affects descendants.
-    #[serde(rename = "below")]
     pub subtree: Option<SubtreeSummary>,
     /// Set if the change deletes children, and its filter is valid.
     #[serde(default)]
@@ -136,7 +129,6 @@ pub struct ZnodeChangePage {
     #[serde(default)]
     pub subtree_refusal: Option<Box<AppError>>,
     /// The znode's owner, in which case the user must type its name to confirm.
-    #[serde(rename = "kept_by")]
     pub owner: Option<ZnodeOwner>,
     /// The reason why the change couldn't be undone, if any.
     pub no_undo: Option<NoUndo>,

@@ -29,10 +29,8 @@ pub struct FindPage {
     /// The number of znodes hidden by ACLs.
     pub denied: u64,
     /// The number of znodes in the subtree, or `None` if the servers can't count them.
-    #[serde(rename = "all")]
     pub total: Option<u64>,
     /// Whether the search slowed down because the ensemble was busy.
-    #[serde(rename = "slowed")]
     pub throttled: bool,
     /// The cursor for the next page, or `None` at the end.
     pub next: Option<ZnodePath>,

@@ -144,8 +144,8 @@ fn has_unhealthy_row(event: &[u8], name: &str) -> bool {
         .and_then(|json| serde_json::from_str(json.trim()).ok())
         .unwrap_or_default();
     // A change of order arrives as a full page, and any other change as rows.
-    let update = &event["news"]["page"];
-    let rows = update["rows"]["rows"].as_array().or(update["whole"]["rows"].as_array());
+    let update = &event["update"]["page"];
+    let rows = update["rows"]["rows"].as_array().or(update["full"]["rows"].as_array());
     rows.is_some_and(|rows| {
         rows.iter().any(|row| row["name"]["name"] == name && row["health"] != "serves")
     })

@@ -84,7 +84,7 @@ async fn removing_binding_updates_open_stream() {
     let until_empty = async {
         while let Some(Ok(bytes)) = stream.next().await {
             let text = String::from_utf8(bytes.to_vec()).unwrap();
-            if text.contains(r#""whole":"#) && text.contains(r#""rows":[]"#) {
+            if text.contains(r#""full":"#) && text.contains(r#""rows":[]"#) {
                 return;
             }
         }

@@ -9,7 +9,6 @@ pub struct Conflict {
     /// The other writer's changes. Empty if the original data is no longer known.
     pub theirs: Vec<DiffLine>,
     /// The changes that saving would make now.
-    #[serde(rename = "own")]
     pub ours: Vec<DiffLine>,
     /// The text with both changes, if they don't overlap.
     pub merged: Option<String>,

@@ -58,12 +58,12 @@ async fn page_is_notified_of_znode_change_and_deletion() {
     let mut stream = Events::from_response(fixture.server.client.get(url).send().await.unwrap());
     let mut wait_until = async |condition: fn(&Value) -> bool| {
         while !condition(
-            &stream.next(Duration::from_secs(30)).await.expect("an event").data["news"]["page"]["now"],
+            &stream.next(Duration::from_secs(30)).await.expect("an event").data["update"]["page"]["state"],
         ) {}
     };
-    wait_until(|current| current["there"]["version"] == 0).await;
+    wait_until(|current| current["exists"]["version"] == 0).await;
     fixture.apply("write", json!({ "path": fixture.root, "version": 0, "text": "changed" })).await;
-    wait_until(|current| current["there"]["version"] == 1).await;
+    wait_until(|current| current["exists"]["version"] == 1).await;
     fixture.apply("delete", json!({ "path": fixture.root })).await;
     wait_until(|current| current == "gone").await;
 }
@@ -128,9 +128,9 @@ async fn rows_are_watched_while_page_is_open() {
             .sum::<u64>()
     };
     let mut next_update = async || {
-        stream.next(Duration::from_secs(30)).await.expect("an event").data["news"]["page"].take()
+        stream.next(Duration::from_secs(30)).await.expect("an event").data["update"]["page"].take()
     };
-    while next_update().await["now"]["there"].is_null() {}
+    while next_update().await["state"]["exists"].is_null() {}
     fixture.server.wait_until("one row has one watch", async || watches().await == 1).await;
     fixture
         .apply("write", json!({ "path": fixture.path("/a"), "version": 0, "text": "new" }))
@@ -140,7 +140,7 @@ async fn rows_are_watched_while_page_is_open() {
     fixture
         .server
         .wait_until("both are marked", async || {
-            next_update().await["moved"]
+            next_update().await["changed"]
                 .as_array()
                 .is_some_and(|moved| expected.iter().all(|change| moved.contains(change)))
         })
