@@ -7,9 +7,9 @@
 macro_rules! reads {
     ($(
         $(#[$doc:meta])*
-        $endpoint:literal => fn $name:ident($($(#[server(
-            $option:ident
-        )])? $argument:ident: $type:ty),* $(,)?) -> Result<$output:ty, $error:ty>;
+        $endpoint:literal => fn $name:ident(
+            $($(#[server($option:ident)])? $argument:ident: $type:ty),* $(,)?
+        ) -> Result<$output:ty, $error:ty>;
     )*) => {
         /// The server's implementation of the reads. It is bound to the signed-in user, so a page
         /// can't skip authorization.
@@ -30,14 +30,16 @@ macro_rules! reads {
 
             $(
                 #[server(prefix = "/ui", endpoint = $endpoint, input = GetUrl, output = JsonCodec)]
-                pub(super) async fn $name($($(#[server(
-                    $option
-                )])? $argument: $type),*) -> Result<$output, CallError<$error>> {
+                pub(super) async fn $name(
+                    $($(#[server($option)])? $argument: $type),*
+                ) -> Result<$output, CallError<$error>> {
                     let result = match use_context::<BackendHandle>().and_then(|handle| handle.0) {
                         Some(backend) => backend.$name($($argument),*).await,
                         None => Err(AppError::SignedOut),
                     };
-                    result.inspect_err(crate::response::set_error_status).map_err(|error| CallError(error.into()))
+                    result
+                        .inspect_err(crate::response::set_error_status)
+                        .map_err(|error| CallError(error.into()))
                 }
             )*
         }
