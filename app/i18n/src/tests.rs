@@ -1,7 +1,7 @@
 mod languages;
 
 use menagerie_model::{
-    Health, Language, QuorumBar, Timestamp, Uid, VoterState,
+    Health, IntoEnumIterator, Language, QuorumBar, Timestamp, Uid, VoterState,
     opensaola::operator::OperatorOverlap,
     plan::{GuardFact, Step},
 };
@@ -87,10 +87,9 @@ fn quorum_bar_has_text_description() {
 
 #[test]
 fn health_labels_are_distinct() {
-    let mut labels: Vec<_> =
-        Health::ALL.iter().map(|health| (ENGLISH.health.label)(*health)).collect();
+    let mut labels: Vec<_> = Health::iter().map(ENGLISH.health.label).collect();
     labels.dedup();
-    assert_eq!(labels.len(), Health::ALL.len());
+    assert_eq!(labels.len(), Health::iter().len());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Messages of an ensemble's timeline.
 
 use menagerie_model::{
-    MyId, Timestamp,
+    MyId, Timestamp, VariantArray,
     timeline::{Event, series::Metric},
 };
 
@@ -36,7 +36,7 @@ pub struct TimelineMessages {
     pub later: &'static str,
     pub logs: &'static str,
     /// The names of the metrics, indexed by their discriminant.
-    pub metrics: [&'static str; Metric::ALL.len()],
+    pub metrics: [&'static str; Metric::VARIANTS.len()],
     /// The labels of a member's roles, indexed by the value of the sample.
     pub roles: [&'static str; 8],
     pub member: fn(MyId) -> String,

@@ -1,7 +1,7 @@
 //! The language switch. It is a plain form, so it works without scripts.
 
 use leptos::prelude::*;
-use menagerie_model::Language;
+use menagerie_model::{IntoEnumIterator, Language};
 use menagerie_routes as routes;
 
 use crate::i18n::{language, messages};
@@ -10,7 +10,7 @@ use crate::i18n::{language, messages};
 #[component]
 pub fn LanguageSwitch() -> impl IntoView {
     let current = language();
-    let buttons = Language::ALL.map(|language| {
+    let buttons = Language::iter().map(|language| {
         let pressed = if language == current { "true" } else { "false" };
         view! {
             <button
@@ -27,7 +27,7 @@ pub fn LanguageSwitch() -> impl IntoView {
     view! {
         <form method="post" action=routes::language().to_string()>
             <div class="join" role="group" aria-label=messages().shell.language>
-                {buttons.into_iter().collect_view()}
+                {buttons.collect_view()}
             </div>
         </form>
     }

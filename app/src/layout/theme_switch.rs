@@ -1,6 +1,7 @@
 //! The theme switch. It needs scripts, so the stylesheet hides it without them.
 
 use leptos::prelude::*;
+use menagerie_model::IntoEnumIterator;
 
 use crate::{
     i18n::messages,
@@ -19,7 +20,7 @@ pub fn ThemeSwitch() -> impl IntoView {
     };
     // The signal is disposed if the client disconnects during rendering.
     let is_selected = move |theme| selected.try_get() == Some(theme);
-    let buttons = Theme::ALL.map(|theme| {
+    let buttons = Theme::iter().map(|theme| {
         view! {
             <button
                 type="button"
@@ -33,7 +34,7 @@ pub fn ThemeSwitch() -> impl IntoView {
     });
     view! {
         <div class="join theme" role="group" aria-label=text.theme>
-            {buttons.into_iter().collect_view()}
+            {buttons.collect_view()}
         </div>
     }
 }

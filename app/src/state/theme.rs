@@ -2,14 +2,14 @@
 //! it and the wrong theme never flashes.
 
 use leptos::prelude::*;
-use menagerie_model::variants::variants;
-use strum::{EnumIter, VariantArray};
+
+use strum::{EnumIter, IntoEnumIterator};
 
 /// The name of the cookie.
 #[cfg(any(feature = "ssr", feature = "hydrate"))]
 const COOKIE: &str = "theme";
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, VariantArray)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter)]
 pub enum Theme {
     #[default]
     System,
@@ -18,8 +18,6 @@ pub enum Theme {
 }
 
 impl Theme {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the value of `data-theme`, or `None` for the system theme.
     pub const fn key(self) -> Option<&'static str> {
         match self {
@@ -30,7 +28,7 @@ impl Theme {
     }
 
     fn from_key(key: &str) -> Self {
-        Self::ALL.into_iter().find(|theme| theme.key() == Some(key)).unwrap_or_default()
+        Self::iter().find(|theme| theme.key() == Some(key)).unwrap_or_default()
     }
 }
 

@@ -153,7 +153,7 @@ impl FleetRow {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
     pub all: u32,
-    /// One count per health level, in the order of [`Health::ALL`]. Excludes ensembles in
+    /// One count per health level, in the order of [`Health`]'s variants. Excludes ensembles in
     /// maintenance.
     pub by_health: [u32; 6],
     /// Ensembles with a running operation or other maintenance.
@@ -163,8 +163,9 @@ pub struct Tally {
 impl Tally {
     /// Counts every ensemble as unknown.
     pub fn into_unknown(self) -> Self {
-        let by_health =
-            Health::ALL.map(|health| if health == Health::Unknown { self.all } else { 0 });
+        let by_health = std::array::from_fn(|index| {
+            if Health::VARIANTS[index] == Health::Unknown { self.all } else { 0 }
+        });
         Self { by_health, ..self }
     }
 
@@ -174,7 +175,7 @@ impl Tally {
     }
 
     pub fn count(&self, health: Health) -> u32 {
-        Health::ALL.iter().position(|h| *h == health).map_or(0, |i| self.by_health[i])
+        Health::VARIANTS.iter().position(|h| *h == health).map_or(0, |i| self.by_health[i])
     }
 }
 

@@ -7,7 +7,7 @@ pub struct LogMessages {
     pub member: &'static str,
     pub all_members: &'static str,
     pub level: &'static str,
-    /// The options of the level filter, in the order of `LogLevel::ALL`.
+    /// The options of the level filter, in the order of `LogLevel`'s variants.
     pub levels: [&'static str; 4],
     pub search: &'static str,
     pub probes: &'static str,

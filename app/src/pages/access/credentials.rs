@@ -2,7 +2,10 @@
 //! stored password is never shown.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_model::access::{Credential, Scheme, Verb};
+use menagerie_model::{
+    IntoEnumIterator,
+    access::{Credential, Scheme, Verb},
+};
 use menagerie_routes as routes;
 use menagerie_view::access::credential::{CredentialForm, CredentialRow, CredentialsPage};
 
@@ -171,10 +174,8 @@ fn AddCredential(scopes: Vec<String>) -> impl IntoView {
     reactive(move || {
         let CredentialForm { kind, name, scope, used_for } = query.get();
         let selected = kind.parse::<Scheme>().unwrap_or(Scheme::Digest);
-        let cards = Scheme::ALL
-            .into_iter()
-            .map(|scheme| scheme_card(scheme, scheme == selected))
-            .collect_view();
+        let cards =
+            Scheme::iter().map(|scheme| scheme_card(scheme, scheme == selected)).collect_view();
         view! {
             <form
                 method="post"

@@ -1,7 +1,7 @@
 //! The form for the user's own e-mail address.
 
 use leptos::prelude::*;
-use menagerie_model::{Language, form_field::Field as FieldName};
+use menagerie_model::{IntoEnumIterator, Language, form_field::Field as FieldName};
 use menagerie_routes as routes;
 use menagerie_view::{
     access::email::{EmailForm, EmailSettings},
@@ -29,9 +29,9 @@ pub fn render_email_settings(settings: EmailSettings) -> AnyView {
         true => EmailForm { address: settings.typed, wanted: settings.is_wanted, language },
         false => entered,
     };
-    let languages = Language::ALL
+    let languages = Language::iter()
         .map(|language| Choice { value: language.tag().into(), label: language.name().into() })
-        .to_vec();
+        .collect::<Vec<_>>();
     let placeholder = settings.from_sign_in.unwrap_or_default();
     erased(view! {
         <Panel id="email" title=text.email>

@@ -9,7 +9,10 @@ mod tabs;
 
 use leptos::{either::Either, prelude::*};
 use leptos_router::components::Form;
-use menagerie_model::access::{Verb, role_table};
+use menagerie_model::{
+    IntoEnumIterator,
+    access::{Verb, role_table},
+};
 use menagerie_routes as routes;
 use menagerie_view::access::account::{UsersPage, UsersQuery};
 
@@ -178,7 +181,7 @@ fn Users(page: UsersPage, query: UsersQuery) -> impl IntoView {
 fn RoleMatrix() -> impl IntoView {
     let text = messages();
     let matrix_text = &text.access.role_table;
-    let verbs = Verb::ALL.map(|verb| view! { <th scope="col">{(text.access.verb)(verb)}</th> });
+    let verbs = Verb::iter().map(|verb| view! { <th scope="col">{(text.access.verb)(verb)}</th> });
     let rows = role_table().map(|(role, verbs)| {
         let cells = verbs.map(|(_, is_granted)| {
             if is_granted { granted_cell().into_any() } else { denied_cell().into_any() }
@@ -202,7 +205,7 @@ fn RoleMatrix() -> impl IntoView {
                     <thead>
                         <tr>
                             <th scope="col">{matrix_text.role}</th>
-                            {verbs.into_iter().collect_view()}
+                            {verbs.collect_view()}
                         </tr>
                     </thead>
                     <tbody>{rows.into_iter().collect_view()}</tbody>

@@ -9,6 +9,7 @@ mod sizes;
 
 use leptos::prelude::*;
 use menagerie_model::{
+    IntoEnumIterator,
     actions::{create::Preset, size::SizeError},
     ensemble::driver::DriverKind,
     form_field::Field,
@@ -211,9 +212,9 @@ fn size_totals(key: &'static str, form: &CreateForm) -> AnyView {
 #[component]
 fn CreateSummary(form: CreateForm) -> impl IntoView {
     let text = &messages().create;
-    let presets = Preset::ALL
+    let presets = Preset::iter()
         .map(|preset| size_totals(preset.into_str(), &CreateForm::default().with_preset(preset)));
-    let totals = presets.into_iter().chain([size_totals(CUSTOM_SIZE, &form)]).collect_view();
+    let totals = presets.chain([size_totals(CUSTOM_SIZE, &form)]).collect_view();
     let driver = form.driver.trim().parse::<DriverKind>().unwrap_or_default();
     let objects =
         (text.object_list)(driver).iter().map(|object| view! { <li>{*object}</li> }).collect_view();

@@ -1,9 +1,12 @@
 //! The page that expands an ensemble's volumes: their sizes and the form, then the plan.
 
 use leptos::prelude::*;
-use menagerie_model::actions::{
-    ActionKind,
-    expand_volumes::{ClaimState, VolumePurpose, proposed_size},
+use menagerie_model::{
+    IntoEnumIterator,
+    actions::{
+        ActionKind,
+        expand_volumes::{ClaimState, VolumePurpose, proposed_size},
+    },
 };
 use menagerie_routes as routes;
 use menagerie_view::actions::expand_volumes::{ExpandForm, ExpandPage};
@@ -70,7 +73,7 @@ fn size_form(page: ExpandPage) -> AnyView {
         }
     };
     let purposes = claims.iter().any(|claim| claim.purpose != volume).then(|| {
-        let links = VolumePurpose::ALL.into_iter().map(purpose_link).collect_view();
+        let links = VolumePurpose::iter().map(purpose_link).collect_view();
         view! {
             <div class="row">
                 <span class="join">{links}</span>

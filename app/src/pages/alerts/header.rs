@@ -2,7 +2,7 @@
 //! be sent.
 
 use leptos::prelude::*;
-use menagerie_model::alerts::Rule;
+use menagerie_model::{IntoEnumIterator, alerts::Rule};
 use menagerie_routes as routes;
 use menagerie_view::alerts::{forms::ThresholdForm, page::AlertsFrame};
 
@@ -77,7 +77,7 @@ pub(super) fn delivery_warning(frame: &AlertsFrame, links_to_receivers: bool) ->
 
 /// Returns every rule as a choice.
 pub fn rule_choices() -> impl Iterator<Item = Choice> {
-    Rule::ALL.into_iter().map(|rule| Choice {
+    Rule::iter().map(|rule| Choice {
         value: rule.key().into(),
         label: (messages().alerts.rule)(rule).into(),
     })

@@ -3,7 +3,10 @@
 
 use leptos::prelude::*;
 use leptos_router::components::Form;
-use menagerie_model::audit::{AuditAction, AuditQuery, AuditResult};
+use menagerie_model::{
+    IntoEnumIterator,
+    audit::{AuditAction, AuditQuery, AuditResult},
+};
 use menagerie_view::fleet::search::NameKind;
 
 use super::list_url;
@@ -19,8 +22,9 @@ pub fn Filters(query: AuditQuery) -> impl IntoView {
     let text = &messages().audit.filter;
     let actions =
         AuditAction::ALL.map(|action| (action.into_str(), (messages().audit.action)(action)));
-    let results =
-        AuditResult::ALL.map(|result| (result.into_str(), (messages().audit.result)(result)));
+    let results = AuditResult::iter()
+        .map(|result| (result.into_str(), (messages().audit.result)(result)))
+        .collect::<Vec<_>>();
     let is_framed = use_frame().is_some();
     let clear_url = list_url(&AuditQuery::default()).to_string();
     view! {
@@ -58,12 +62,7 @@ pub fn Filters(query: AuditQuery) -> impl IntoView {
                 selected=query.action
                 options=actions.to_vec()
             />
-            <FilterSelect
-                name="result"
-                label=text.result
-                selected=query.result
-                options=results.to_vec()
-            />
+            <FilterSelect name="result" label=text.result selected=query.result options=results />
             <TimeInput
                 name="since"
                 label=text.since

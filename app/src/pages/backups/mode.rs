@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, IntoEnumIterator,
     access::Scope,
     backups::mode::{BackupMode, Coverage},
 };
@@ -36,7 +36,7 @@ pub fn render_mode_form(name: &EnsembleName, coverage: &Coverage) -> AnyView {
     };
     let choices = [None]
         .into_iter()
-        .chain(BackupMode::ALL.map(Some))
+        .chain(BackupMode::iter().map(Some))
         .filter(is_offered)
         .map(choice)
         .collect_view();

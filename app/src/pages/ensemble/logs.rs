@@ -5,7 +5,7 @@ use std::{sync::Arc, time::Duration};
 
 use leptos::{prelude::*, task::spawn_local};
 use menagerie_model::{
-    EnsembleName, MyId,
+    EnsembleName, IntoEnumIterator, MyId,
     ensemble::log::{LogEntry, LogLevel},
 };
 use menagerie_routes as routes;
@@ -212,8 +212,7 @@ fn Filters(
         .iter()
         .map(|(pod, myid)| option(pod, &(messages().timeline.about_member)(*myid, pod), &query.pod))
         .collect_view();
-    let levels = LogLevel::ALL
-        .iter()
+    let levels = LogLevel::iter()
         .zip(text.levels)
         .map(|(level, label)| option(level.into_str(), label, &query.level))
         .collect_view();

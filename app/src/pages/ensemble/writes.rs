@@ -6,6 +6,7 @@ use std::time::Duration;
 use leptos::{prelude::*, task::spawn_local};
 use menagerie_i18n::number::{bytes, thousands};
 use menagerie_model::{
+    IntoEnumIterator,
     ensemble::writes::{WriteCount, WriteKind},
     znodes::{ZnodePath, escape_invisible},
 };
@@ -231,7 +232,7 @@ fn kinds(page: &WritesPage) -> AnyView {
     table(
         "by-kind",
         text.tables[2],
-        WriteKind::ALL.into_iter().map(|kind| erased((text.kind)(kind))).zip(page.kinds).collect(),
+        WriteKind::iter().map(|kind| erased((text.kind)(kind))).zip(page.kinds).collect(),
         page,
     )
 }

@@ -4,6 +4,7 @@
 use leptos::{either::Either, prelude::*};
 use leptos_router::hooks::use_params_map;
 use menagerie_model::{
+    IntoEnumIterator,
     form_field::Field as FieldName,
     opensaola::operator::{OperatorPlan, Topology, parse_watch_namespaces},
 };
@@ -93,9 +94,12 @@ fn FormFields(page: OperatorPage) -> impl IntoView {
     let [namespace_error, name_error, watch_error, topology_error, repository_error, project_error] =
         fields.map(|name| field_error(&errors, name));
     let selected = form.topology.trim().to_owned();
-    let options = Topology::ALL.map(
-        |topology| view! { <TopologyOption topology checked=selected == topology.into_str() /> },
-    );
+    let options = Topology::iter()
+        .map(|topology| {
+            let checked = selected == topology.into_str();
+            view! { <TopologyOption topology checked /> }
+        })
+        .collect_view();
     let topology_error = topology_error.map(|message| {
         view! {
             <p class="err" id="topology-err">
@@ -136,7 +140,7 @@ fn FormFields(page: OperatorPage) -> impl IntoView {
         <Panel id="topology-panel" title=label(FieldName::Topology) note=text.topology_note>
             <fieldset class="field body" id="topology" aria-describedby="topology-err">
                 <legend class="vh">{label(FieldName::Topology)}</legend>
-                <div class="pick p3">{options.into_iter().collect_view()}</div>
+                <div class="pick p3">{options}</div>
                 {topology_error}
             </fieldset>
         </Panel>

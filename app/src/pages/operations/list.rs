@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use leptos::{either::Either, prelude::*, task::spawn_local};
 use menagerie_model::{
-    Timestamp,
+    IntoEnumIterator, Timestamp,
     operations::{OperationRow, OperationState, query::OperationQuery},
 };
 use menagerie_routes as routes;
@@ -175,11 +175,11 @@ fn StateFilter(query: OperationQuery) -> impl IntoView {
             </a>
         }
     };
-    let states = OperationState::ALL.map(|state| chip((text.state)(state), state.into_str()));
+    let states = OperationState::iter().map(|state| chip((text.state)(state), state.into_str()));
     view! {
         <nav class="filters" aria-label=text.filter>
             {chip(text.all, "")}
-            {states.into_iter().collect_view()}
+            {states.collect_view()}
         </nav>
     }
 }

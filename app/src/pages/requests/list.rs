@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use leptos::prelude::*;
-use menagerie_model::self_service::request_state::RequestState;
+use menagerie_model::{IntoEnumIterator, self_service::request_state::RequestState};
 use menagerie_routes as routes;
 use menagerie_view::requests::page::{RequestQuery, RequestView, RequestsPage};
 
@@ -88,7 +88,7 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
         })
         .to_string()
     };
-    let views = RequestView::ALL.into_iter().map(|choice| {
+    let views = RequestView::iter().map(|choice| {
         let count = (choice == RequestView::Inbox && page.inbox > 0).then(|| {
             view! {
                 " "
@@ -115,7 +115,7 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
         }
     });
     let states = matches!(page.view, RequestView::Mine | RequestView::All).then(|| {
-        let chips = RequestState::ALL.into_iter().map(|state| {
+        let chips = RequestState::iter().map(|state| {
             let is_selected = query.state == state.into_str();
             let href =
                 url(page.view, if is_selected { "" } else { state.into_str() }, &query.scope);

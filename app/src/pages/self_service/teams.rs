@@ -4,7 +4,7 @@ mod gauge;
 mod home;
 
 use leptos::prelude::*;
-use menagerie_model::self_service::capacity::Resource;
+use menagerie_model::{IntoEnumIterator, self_service::capacity::Resource};
 use menagerie_routes as routes;
 use menagerie_view::self_service::team::{PAGE_SIZE, Paged, Team, TeamsPage, TeamsQuery};
 
@@ -120,8 +120,7 @@ fn Table(teams: Paged<Team>, search: String) -> impl IntoView {
     let has_nested = teams.rows.iter().any(|wide| {
         teams.rows.iter().any(|team| team.scope != wide.scope && wide.scope.contains(&team.scope))
     });
-    let columns = Resource::ALL
-        .into_iter()
+    let columns = Resource::iter()
         .map(|resource| view! { <th scope="col">{(text.resource)(resource)}</th> })
         .collect_view();
     let rows = teams.rows.into_iter().map(|team| view! { <Row team /> }).collect_view();
@@ -154,10 +153,8 @@ fn Row(team: Team) -> impl IntoView {
             </div>
         }
     });
-    let cells = Resource::ALL
-        .into_iter()
-        .map(|resource| view! { <td>{gauge(&team, resource)}</td> })
-        .collect_view();
+    let cells =
+        Resource::iter().map(|resource| view! { <td>{gauge(&team, resource)}</td> }).collect_view();
     view! {
         <tr>
             <th scope="row">

@@ -2,7 +2,7 @@
 
 use leptos::{ev::SubmitEvent, html, prelude::*};
 use menagerie_model::{
-    Timestamp,
+    IntoEnumIterator, Timestamp,
     znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_view::znodes::{
@@ -113,7 +113,7 @@ fn content(explorer: Explorer, parent: &ZnodePath, table: ChildTable, now: Times
             </th>
         }
     };
-    let headings = ChildColumn::ALL.into_iter().map(heading).collect_view();
+    let headings = ChildColumn::iter().map(heading).collect_view();
     let page_link = |offset: u32, label: fn(u64) -> String| {
         let href = explorer.url(&ZnodeQuery {
             offset: offset.to_string(),

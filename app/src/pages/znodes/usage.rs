@@ -9,7 +9,7 @@ use std::cmp::Reverse;
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, IntoEnumIterator,
     znodes::{
         ZnodePath, escape_invisible,
         usage::{Branch, HighCounter, Measure, PACKET_LIMIT, WideParent},
@@ -62,13 +62,13 @@ fn Body(mut page: UsagePage, by: Measure) -> impl IntoView {
     page.now.branches.sort_by_key(|branch| Reverse(by.value(branch)));
     page.detail.nested.sort_by_key(|branch| Reverse(by.value(branch)));
     let totals = figures(
-        Measure::ALL
+        Measure::iter()
             .map(|measure| ((text.measure)(measure), format_size(measure, &page.now.total)))
-            .to_vec(),
+            .collect::<Vec<_>>(),
     );
     let name = &page.ensemble;
     let path = &page.now.total.path;
-    let measures = Measure::ALL.map(|measure| {
+    let measures = Measure::iter().map(|measure| {
         view! {
             <a
                 class="btn"
@@ -205,7 +205,7 @@ fn Branches(page: UsagePage, by: Measure) -> impl IntoView {
     // Phones show only the selected measure.
     let class = |measure| if measure == by { "n" } else { "n other" };
     let row = |branch: &Branch, name: AnyView| {
-        let sizes = Measure::ALL
+        let sizes = Measure::iter()
             .map(|measure| view! { <td class=class(measure)>{format_size(measure, branch)}</td> });
         let (change, grew) =
             format_change(&page, by, branch).unwrap_or_else(|| ("–".into(), false));
@@ -225,7 +225,7 @@ fn Branches(page: UsagePage, by: Measure) -> impl IntoView {
         }
         .into_any()
     };
-    let headings = Measure::ALL.map(|measure| {
+    let headings = Measure::iter().map(|measure| {
         view! {
             <th scope="col" class=class(measure) aria-sort=(measure == by).then_some("descending")>
                 {(text.measure)(measure)}

@@ -3,8 +3,9 @@
 pub mod form;
 pub mod value;
 
-use menagerie_model::actions::pod_template::{
-    PodKey, PodTemplateSource, PodValues, ReadOnlyReason,
+use menagerie_model::{
+    IntoEnumIterator,
+    actions::pod_template::{PodKey, PodTemplateSource, PodValues, ReadOnlyReason},
 };
 use serde::{Deserialize, Serialize};
 
@@ -39,8 +40,7 @@ impl CurrentPodField {
             value: values.get(&key).cloned(),
             read_only_reason: source.read_only_reason(key, read_only),
         };
-        PodKey::ALL
-            .into_iter()
+        PodKey::iter()
             .filter(|key| source.path(*key) != Err(ReadOnlyReason::NotOpenSaola))
             .map(field)
             .collect()

@@ -2,8 +2,9 @@
 
 pub mod form;
 
-use menagerie_model::actions::settings::{
-    SettingEffect, SettingKey, SettingValues, SettingsSource,
+use menagerie_model::{
+    IntoEnumIterator,
+    actions::settings::{SettingEffect, SettingKey, SettingValues, SettingsSource},
 };
 use serde::{Deserialize, Serialize};
 
@@ -34,6 +35,6 @@ impl CurrentSetting {
                 SettingEffect::Ignored
             },
         };
-        SettingKey::ALL.into_iter().filter(|key| source.supports(*key)).map(current).collect()
+        SettingKey::iter().filter(|key| source.supports(*key)).map(current).collect()
     }
 }

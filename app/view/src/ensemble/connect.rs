@@ -174,6 +174,8 @@ pub struct ConnectQuery {
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::IntoEnumIterator;
+
     use super::*;
 
     #[test]
@@ -206,7 +208,7 @@ mod tests {
                 ..ClientAccess::default()
             };
             for snippet in Snippet::ALL {
-                for authentication in Authentication::ALL {
+                for authentication in Authentication::iter() {
                     let code = snippet.code(&access, authentication);
                     let unsupported =
                         [("Go", Authentication::Sasl), ("Kafka", Authentication::Digest)];

@@ -1,7 +1,7 @@
 //! Data of an ensemble's page: its status and the available actions.
 
 use menagerie_model::{
-    EnsembleStatus, Health, Language, Permission, Timestamp, Verb,
+    EnsembleStatus, Health, Language, Permission, Timestamp, VariantArray, Verb,
     actions::{ActionKind, remedy::Diagnosis},
     ensemble::{
         finding::{Finding, acceptance::Acceptance},
@@ -66,8 +66,8 @@ pub struct ActionButton {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Blocker {
     pub kind: BlockerKind,
-    /// In the order of [`Language::ALL`].
-    pub reasons: [String; Language::ALL.len()],
+    /// In the order of [`Language`]'s variants.
+    pub reasons: [String; Language::VARIANTS.len()],
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,8 +106,8 @@ impl Blocker {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WaitingRequest {
     pub id: RequestId,
-    /// In the order of [`Language::ALL`]. The server words them, as it does for a [`Blocker`].
-    pub titles: [String; Language::ALL.len()],
+    /// In the order of [`Language`]'s variants. The server words them, as it does for a [`Blocker`].
+    pub titles: [String; Language::VARIANTS.len()],
     pub requested_by: String,
     /// Whether it waits for an approval, and not for its time.
     pub is_pending: bool,

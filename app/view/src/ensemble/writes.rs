@@ -1,7 +1,7 @@
 //! The page of a period's writes: by path, by client and by kind.
 
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, Timestamp, VariantArray,
     ensemble::{
         client::KnownClient,
         writes::{LogGap, WriteCount, WriteKind, WrittenPath},
@@ -33,8 +33,8 @@ pub struct WritesPage {
     /// Whether small paths or sessions were dropped, so that any figure but those of the root may
     /// be too low.
     pub is_cut: bool,
-    /// In the order of [`WriteKind::ALL`].
-    pub kinds: [WriteCount; WriteKind::ALL.len()],
+    /// In the order of [`WriteKind`]'s variants.
+    pub kinds: [WriteCount; WriteKind::VARIANTS.len()],
     /// Those with the most bytes, first.
     pub children: Vec<WrittenPath>,
     /// Whether there are some that the viewer may not see.

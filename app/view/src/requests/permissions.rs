@@ -1,7 +1,7 @@
 //! The permissions to see a request and to act on it.
 
 use menagerie_model::{
-    Role, Verb,
+    IntoEnumIterator, Role, Verb,
     access::{Binding, Rights, Scope},
     error::AppError,
     requests::{ChangeRequest, Subject},
@@ -79,8 +79,7 @@ impl Caller {
 
     pub fn abilities(&self, request: &ChangeRequest) -> RequestAbilities {
         // Requesters withdraw their own requests.
-        let offered = RequestAction::ALL
-            .into_iter()
+        let offered = RequestAction::iter()
             .filter(|action| !(self.is_requester && *action == RequestAction::Decline));
         let refusal = match self.check(RequestAction::Approve, request) {
             Err(AppError::ApprovalRefused { refusal }) => Some(refusal),
@@ -126,8 +125,7 @@ pub fn may_request_role(rights: &Rights, scope: &Scope) -> bool {
 /// only reads.
 fn outranks(role: Role, other: Role) -> bool {
     let is_read_only = |role: Role| matches!(role, Role::Viewer | Role::Auditor);
-    let grants_more =
-        role != other && Verb::ALL.into_iter().all(|verb| role.may(verb) || !other.may(verb));
+    let grants_more = role != other && Verb::iter().all(|verb| role.may(verb) || !other.may(verb));
     grants_more || (is_read_only(other) && !is_read_only(role))
 }
 

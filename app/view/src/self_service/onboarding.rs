@@ -2,6 +2,7 @@
 //! first policy.
 
 use menagerie_model::{
+    IntoEnumIterator,
     access::{Role, Scope, Verb},
     actions::create::Preset,
     form_field::{Field, FieldError, InvalidField},
@@ -66,9 +67,8 @@ impl NewTeam {
 
     /// Returns whether the policy asks for approvals that none of the granted roles can give.
     pub fn lacks_approver(&self) -> bool {
-        let needs_approval = PolicyAction::ALL
-            .into_iter()
-            .any(|action| self.policy.rule(action) == Rule::NeedsApproval);
+        let needs_approval =
+            PolicyAction::iter().any(|action| self.policy.rule(action) == Rule::NeedsApproval);
         needs_approval && !self.grants.iter().any(|grant| grant.role.may(Verb::Approve))
     }
 }
@@ -126,7 +126,7 @@ impl PolicyForm {
         let rules = [PolicyAction::CustomSize, PolicyAction::Stop, PolicyAction::Delete]
             .map(|action| (action, Rule::NeedsApproval));
         let policy = Policy {
-            presets: Preset::ALL.into(),
+            presets: Preset::iter().collect(),
             rules: rules.into(),
             ..Policy::new(Scope::Everything)
         };

@@ -1,6 +1,7 @@
 //! Validates a policy. The server also checks its time zone.
 
 use menagerie_model::{
+    IntoEnumIterator,
     actions::pod_template::PodTemplateSource,
     form_field::{Field, FieldError, InvalidField},
     kubernetes::quantity::Quantity,
@@ -60,9 +61,8 @@ pub fn policy_errors(policy: &Policy) -> Vec<InvalidField> {
         .scope
         .path()
         .map(|_| InvalidField { field: Field::Scope, error: FieldError::PathNotAllowed });
-    let fields = PolicyField::ALL
-        .into_iter()
-        .filter_map(|field| Some(field.invalid(field_error(policy, field)?)));
+    let fields =
+        PolicyField::iter().filter_map(|field| Some(field.invalid(field_error(policy, field)?)));
     scope.into_iter().chain(fields).collect()
 }
 
@@ -129,7 +129,7 @@ mod tests {
 
         #[test]
         fn accepted_amount_survives_formatting(input in "[0-9]{1,18}(\\.[0-9]{1,3})?(m|k|Ki|Mi|G|Gi|Ti|Ei|e3)?|.{0,8}") {
-            for resource in Resource::ALL {
+            for resource in Resource::iter() {
                 if let Ok(amount) = parse_amount(resource, &input) {
                     prop_assert_eq!(parse_amount(resource, &resource.format(amount)), Ok(amount));
                 }

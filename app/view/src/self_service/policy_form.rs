@@ -11,6 +11,7 @@ mod tests;
 use std::collections::BTreeMap;
 
 use menagerie_model::{
+    IntoEnumIterator,
     access::Scope,
     actions::create::Preset,
     form_field::{Field, FieldError, InvalidField},
@@ -53,7 +54,7 @@ impl PolicyForm {
         let mut form = Self::default();
         form.set(Field::Scope.key(), policy.scope.to_string());
         form.set_revision(revision);
-        for field in PolicyField::ALL {
+        for field in PolicyField::iter() {
             match (field, policy.entries(field)) {
                 (PolicyField::Presets | PolicyField::Rules, _) | (_, None) => {}
                 (_, Some(entries)) if entries.is_empty() => form.set(field.into_str(), NOTHING),
@@ -78,7 +79,7 @@ impl PolicyForm {
         let mut form =
             stored.map_or_else(Self::default, |stored| Self::new(&stored.policy, stored.revision));
         // A choice is never sent empty.
-        for action in PolicyAction::ALL {
+        for action in PolicyAction::iter() {
             form.0
                 .entry(action.into_str().to_owned())
                 .or_insert_with(|| Rule::default().into_str().to_owned());
@@ -180,10 +181,7 @@ impl PolicyForm {
         let mut policy = Policy {
             team: text(PolicyField::Team).to_owned(),
             contact: text(PolicyField::Contact).to_owned(),
-            presets: Preset::ALL
-                .into_iter()
-                .filter(|preset| self.is_checked(preset.into_str()))
-                .collect(),
+            presets: Preset::iter().filter(|preset| self.is_checked(preset.into_str())).collect(),
             versions: versions.filter(|version| !version.is_empty()).map(str::to_owned).collect(),
             pods: PodAllowLists {
                 tolerations: self.allow_list(PolicyField::Tolerations),
@@ -214,7 +212,7 @@ impl PolicyForm {
             ),
             ..Policy::new(scope)
         };
-        for resource in Resource::ALL {
+        for resource in Resource::iter() {
             let input = Some(text(ceiling_field(resource))).filter(|input| !input.is_empty());
             policy.ceilings.set(resource, or_report(parse_ceiling(resource, input), &mut errors));
         }
@@ -230,9 +228,8 @@ impl PolicyForm {
     }
 
     fn rules(&self) -> Result<BTreeMap<PolicyAction, Rule>, InvalidField> {
-        let choices = PolicyAction::ALL
-            .into_iter()
-            .map(|action| (action.into_str(), self.get(action.into_str())));
+        let choices =
+            PolicyAction::iter().map(|action| (action.into_str(), self.get(action.into_str())));
         choices
             .filter(|(_, rule)| !rule.is_empty())
             .map(|(action, rule)| parse_rule(action, rule))

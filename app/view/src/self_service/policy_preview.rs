@@ -1,7 +1,7 @@
 //! The changes that saving a policy would make.
 
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, IntoEnumIterator,
     access::Scope,
     requests::RequestId,
     self_service::{
@@ -90,7 +90,7 @@ pub struct FieldChange {
 
 impl FieldChange {
     pub fn between(before: &Policy, after: &Policy) -> Vec<Self> {
-        let fields = PolicyField::ALL.into_iter().filter(|field| *field != PolicyField::Rules);
+        let fields = PolicyField::iter().filter(|field| *field != PolicyField::Rules);
         let changes = fields.map(|field| Self {
             field,
             before: before.entries(field),
@@ -118,11 +118,7 @@ impl RuleChange {
             after: after.rule(action),
             effective: Rule::strictest(wider.iter().chain([after]), action),
         };
-        PolicyAction::ALL
-            .into_iter()
-            .map(compare)
-            .filter(|change| change.before != change.after)
-            .collect()
+        PolicyAction::iter().map(compare).filter(|change| change.before != change.after).collect()
     }
 }
 

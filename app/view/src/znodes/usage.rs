@@ -1,7 +1,7 @@
 //! The page that compares a subtree's branch sizes with those of an earlier day.
 
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, IntoEnumIterator,
     znodes::usage::{Measure, Usage, UsageDetail},
 };
 use serde::{Deserialize, Serialize};
@@ -19,10 +19,7 @@ pub struct UsageQuery {
 impl UsageQuery {
     /// Returns the selected measure, which defaults to bytes.
     pub fn measure(&self) -> Measure {
-        Measure::ALL
-            .into_iter()
-            .find(|measure| measure.into_str() == self.by)
-            .unwrap_or(Measure::Bytes)
+        Measure::iter().find(|measure| measure.into_str() == self.by).unwrap_or(Measure::Bytes)
     }
 }
 

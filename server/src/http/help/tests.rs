@@ -1,5 +1,6 @@
 use std::path::Path;
 
+use menagerie_model::VariantArray;
 use menagerie_routes::Runbook;
 
 use super::*;
@@ -159,7 +160,7 @@ fn every_page_is_in_summary() {
 
 #[test]
 fn every_runbook_exists() {
-    for runbook in Runbook::ALL {
+    for runbook in Runbook::VARIANTS {
         assert!(exists(runbook.target()), "{runbook:?}: docs/{} is missing", runbook.target());
     }
 }

@@ -1,4 +1,5 @@
 use menagerie_model::{
+    IntoEnumIterator,
     access::Scope,
     actions::create::Preset,
     kubernetes::pod::PodKey,
@@ -399,9 +400,8 @@ fn entries(field: PolicyField, entries: Option<&[String]>) -> String {
         (_, None) => message!("No limit", "不限"),
         (_, Some([])) => message!("None allowed", "全部禁止"),
         (PolicyField::Presets, Some(keys)) => {
-            let presets = Preset::ALL
-                .into_iter()
-                .filter(|preset| keys.iter().any(|key| key == preset.into_str()));
+            let presets =
+                Preset::iter().filter(|preset| keys.iter().any(|key| key == preset.into_str()));
             presets.map(CREATE.preset).collect::<Vec<_>>().join(COMMA)
         }
         (PolicyField::Windows | PolicyField::Freezes, Some(entries)) => {

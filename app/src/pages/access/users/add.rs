@@ -1,7 +1,10 @@
 //! The form that adds an account. Rejected input comes back in the URL.
 
 use leptos::prelude::*;
-use menagerie_model::access::{AccountKind, role_table};
+use menagerie_model::{
+    IntoEnumIterator,
+    access::{AccountKind, role_table},
+};
 use menagerie_routes as routes;
 use menagerie_view::access::account::{AccountForm, UsersQuery};
 
@@ -17,8 +20,9 @@ pub fn AddAccount(scopes: Vec<String>) -> impl IntoView {
     let page_text = &text.users_page;
     let form = use_query::<AccountForm>().get_untracked();
     let cancel_url = routes::users(&UsersQuery::default()).to_string();
-    let kinds = AccountKind::ALL
-        .map(|kind| Choice { value: kind.into_str().into(), label: (text.kind)(kind).into() });
+    let kinds = AccountKind::iter()
+        .map(|kind| Choice { value: kind.into_str().into(), label: (text.kind)(kind).into() })
+        .collect::<Vec<_>>();
     let scope = if form.scope.is_empty() { "*".into() } else { form.scope };
     view! {
         <section class="panel" aria-labelledby="add">
@@ -49,7 +53,7 @@ pub fn AddAccount(scopes: Vec<String>) -> impl IntoView {
                         label=page_text.kind
                         value=form.kind
                         hint=page_text.kind_hint
-                        choices=kinds.to_vec()
+                        choices=kinds
                     />
                     <Field
                         name="role"

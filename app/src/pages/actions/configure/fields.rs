@@ -119,12 +119,14 @@ pub fn RestartTiming(later: bool) -> impl IntoView {
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::VariantArray;
+
     use super::*;
 
     #[test]
     fn every_setting_is_in_one_group() {
         let mut grouped = [TIME.as_slice(), &CLIENTS, &ZNODES, &PROVIDERS, &DISK].concat();
         grouped.sort();
-        assert_eq!(grouped, SettingKey::ALL);
+        assert_eq!(grouped, SettingKey::VARIANTS);
     }
 }

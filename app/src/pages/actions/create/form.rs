@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
+    IntoEnumIterator,
     actions::{
         create::{ClusterOffer, VolumePolicy},
         pod_template::{PodKey, PodValueFormat},
@@ -140,12 +141,12 @@ fn Resources(page: CreatePage) -> impl IntoView {
     let form = page.form;
     let errors = page.errors;
     let label = text.problem.field;
-    let volumes = VolumePolicy::ALL
+    let volumes = VolumePolicy::iter()
         .map(|volumes| Choice {
             value: volumes.into_str().into(),
             label: (text.create.volume_policy)(volumes).into(),
         })
-        .into();
+        .collect();
     let network = [("yes", true), ("no", false)]
         .map(|(value, is_restricted)| Choice {
             value: value.into(),

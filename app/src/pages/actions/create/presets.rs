@@ -1,7 +1,7 @@
 //! The choice of size: the presets that the policies allow, or a custom size.
 
 use leptos::prelude::*;
-use menagerie_model::{actions::create::Preset, self_service::policy::Rule};
+use menagerie_model::{IntoEnumIterator, actions::create::Preset, self_service::policy::Rule};
 use menagerie_view::actions::{
     create::{CreateForm, preset::CUSTOM_SIZE},
     pages::CreatePage,
@@ -15,7 +15,7 @@ use crate::{i18n::messages, ui::Panel};
 pub fn Presets(page: CreatePage) -> impl IntoView {
     let text = &messages().create;
     let selected = page.form.selected_preset();
-    let presets = Preset::ALL.into_iter().filter_map(|preset| {
+    let presets = Preset::iter().filter_map(|preset| {
         let rule = if page.presets.contains(&preset) { Rule::Free } else { Rule::Forbidden };
         size_choice(
             preset.into_str(),

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    Language,
+    IntoEnumIterator, Language,
     alerts::{
         Severity,
         receiver::{ReceiverKind, Topic},
@@ -95,7 +95,9 @@ fn fields(page: &ReceiversPage, form: ReceiverForm) -> AnyView {
     let severities = [Severity::Warning, Severity::Critical]
         .map(|level| choice(level.into_str(), (alerts.min_severity)(level)))
         .to_vec();
-    let languages = Language::ALL.map(|language| choice(language.tag(), language.name())).to_vec();
+    let languages = Language::iter()
+        .map(|language| choice(language.tag(), language.name()))
+        .collect::<Vec<_>>();
     let checkbox = |topic: Topic| {
         let is_checked = topics.split(',').any(|key| key == topic.into_str());
         view! {

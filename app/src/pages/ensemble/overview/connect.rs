@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
-use menagerie_model::{EnsembleName, addresses::BY_ADDRESS};
+use menagerie_model::{EnsembleName, IntoEnumIterator, addresses::BY_ADDRESS};
 use menagerie_routes as routes;
 use menagerie_view::ensemble::{
     connect::{Authentication, ClientAccess, ConnectQuery, Snippet},
@@ -106,8 +106,7 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
     let [first, ..] = Snippet::ALL;
     let snippet =
         Snippet::ALL.into_iter().find(|snippet| snippet.name == query.client).unwrap_or(first);
-    let method = Authentication::ALL
-        .into_iter()
+    let method = Authentication::iter()
         .find(|method| method.key() == query.auth)
         .unwrap_or(access.authentication);
     let choice = |label: &'static str, is_current: bool, query: ConnectQuery| {
@@ -125,7 +124,7 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
             ConnectQuery { client: other.name.into(), ..query.clone() },
         )
     });
-    let methods = Authentication::ALL.map(|other| {
+    let methods = Authentication::iter().map(|other| {
         choice(
             (text.method)(other),
             other == method,
@@ -149,7 +148,7 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
                     {Vec::from(clients)}
                 </nav>
                 <nav class="join" aria-label=text.authentication>
-                    {Vec::from(methods)}
+                    {methods.collect_view()}
                 </nav>
             </div>
             {code}

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_i18n::number::thousands;
-use menagerie_model::Health;
+use menagerie_model::{Health, IntoEnumIterator};
 use menagerie_routes as routes;
 use menagerie_view::fleet::{FleetQuery, Tally};
 
@@ -27,7 +27,7 @@ fn tiles(tally: &Tally, query: &FleetQuery) -> impl IntoView + use<> {
         ..query.clone()
     };
     let is_unfiltered = query.health.is_empty() && query.operation.is_empty();
-    let healths = Health::ALL.into_iter().map(|health| {
+    let healths = Health::iter().map(|health| {
         let href =
             routes::fleet(&FleetQuery { health: health.into_str().into(), ..unfiltered.clone() })
                 .to_string();

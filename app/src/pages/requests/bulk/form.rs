@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
+    IntoEnumIterator,
     actions::{ActionKind, bulk::BulkField, settings::SettingKey},
     error::AppError,
     form_field::Field as FieldName,
@@ -54,7 +55,7 @@ pub fn ChangeForm(
         .into_iter()
         .map(|version| Choice { value: version.clone(), label: version })
         .collect();
-    let settings = SettingKey::ALL.into_iter().map(|key| {
+    let settings = SettingKey::iter().map(|key| {
         view! {
             <Field
                 name=key.key()

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    Timestamp,
+    IntoEnumIterator, Timestamp,
     error::AppError,
     self_service::policy::{Policy, PolicyAction, PolicyField, Rule, StoredPolicy},
 };
@@ -141,16 +141,14 @@ pub fn restrictions(policy: &Policy) -> Vec<(&'static str, String)> {
     use PolicyField::{Contact, Rules, Team, TimeZone};
     let text = &messages().policy;
     let rules = [Rule::Forbidden, Rule::NeedsApproval].into_iter().filter_map(|rule| {
-        let actions: Vec<&str> = PolicyAction::ALL
-            .into_iter()
+        let actions: Vec<&str> = PolicyAction::iter()
             .filter(|action| policy.rule(*action) == rule)
             .map(text.action)
             .collect();
         (!actions.is_empty()).then(|| ((text.rule)(rule), actions.join(" · ")))
     });
-    let fields = PolicyField::ALL
-        .into_iter()
-        .filter(|field| !matches!(field, Team | Contact | Rules | TimeZone));
+    let fields =
+        PolicyField::iter().filter(|field| !matches!(field, Team | Contact | Rules | TimeZone));
     rules.chain(fields.filter_map(|field| describe(policy, field))).collect()
 }
 

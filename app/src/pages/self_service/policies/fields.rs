@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
+    IntoEnumIterator,
     access::Scope,
     actions::create::Preset,
     backups::mode::BackupMode,
@@ -44,19 +45,20 @@ pub fn policy_form(
         [text.team, ""],
         vec![line(PolicyField::Team), scope_field(state), line(PolicyField::Contact)],
     );
+    let backup_modes: Vec<&str> = BackupMode::iter().map(Into::into).collect();
     let sections = vec![
         section("presets", [text.sizes, ""], vec![presets(state), line(PolicyField::Versions)]),
-        section("ceilings", text.ceilings, Resource::ALL.map(ceiling_field).map(line).into()),
+        section("ceilings", text.ceilings, Resource::iter().map(ceiling_field).map(line).collect()),
         section(
             "rules",
             text.rules,
-            PolicyAction::ALL.map(|action| rule_field(state, action)).into(),
+            PolicyAction::iter().map(|action| rule_field(state, action)).collect(),
         ),
         section(
             "data",
             [text.data, ""],
             vec![
-                choice_field(state, PolicyField::Backups, &BackupMode::ALL.map(<&str>::from)),
+                choice_field(state, PolicyField::Backups, &backup_modes),
                 choice_field(state, PolicyField::ZnodeReasons, &ReasonRule::ALL.map(<&str>::from)),
             ],
         ),
@@ -156,8 +158,7 @@ fn scope_field(state: &FormState) -> AnyView {
 
 fn presets(state: &FormState) -> AnyView {
     let text = messages();
-    let boxes = Preset::ALL
-        .into_iter()
+    let boxes = Preset::iter()
         .map(|preset| checkbox(state, preset.into_str(), (text.create.preset)(preset)))
         .collect_view();
     erased(view! {
@@ -173,9 +174,9 @@ fn presets(state: &FormState) -> AnyView {
 
 fn rule_field(state: &FormState, action: PolicyAction) -> AnyView {
     let text = &messages().policy;
-    let choices = Rule::ALL
+    let choices = Rule::iter()
         .map(|rule| Choice { value: rule.into_str().into(), label: (text.rule)(rule).into() })
-        .to_vec();
+        .collect::<Vec<_>>();
     let value = state.form.get(action.into_str()).to_owned();
     let label = (text.action)(action);
     erased(view! { <Field name=action.into_str() label value choices /> })
@@ -201,8 +202,7 @@ fn choice_field(state: &FormState, field: PolicyField, keys: &[&str]) -> AnyView
 fn pod_fields(state: &FormState) -> AnyView {
     let [title, hint] = messages().policy_editor.pods;
     let lists = || {
-        PolicyField::ALL
-            .into_iter()
+        PolicyField::iter()
             .filter(|field| field.pod_key().is_some() || *field == PolicyField::PodDefaults)
     };
     let has_input = lists().any(|field| !state.form.get(field.into_str()).is_empty());

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use menagerie_i18n::self_service::team::amount;
 use menagerie_model::{
+    IntoEnumIterator,
     access::Scope,
     alerts::receiver::{ReceiverKind, Topic},
     self_service::capacity::Resource,
@@ -135,7 +136,7 @@ fn Usage(team: Team) -> impl IntoView {
             </div>
         }
     };
-    let items = Resource::ALL.into_iter().map(item).collect_view();
+    let items = Resource::iter().map(item).collect_view();
     let has_contact = !team.contact.is_empty() && !team.ceilings.is_empty();
     let contact =
         has_contact.then(|| view! { <p class="dim small">{(text.contact)(&team.contact)}</p> });

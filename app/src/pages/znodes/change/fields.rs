@@ -3,6 +3,7 @@
 
 use leptos::{either::EitherOf6, prelude::*};
 use menagerie_model::{
+    IntoEnumIterator,
     form_field::Field as FieldName,
     znodes::change::{MAX_DATA_BYTES, QuotaLimit, ZnodeMode},
 };
@@ -96,10 +97,12 @@ pub fn action_fields(
         })
     };
     let data = || {
-        let formats = InputFormat::ALL.map(|format| Choice {
-            value: format.into_str().into(),
-            label: (text.format_label)(format).into(),
-        });
+        let formats = InputFormat::iter()
+            .map(|format| Choice {
+                value: format.into_str().into(),
+                label: (text.format_label)(format).into(),
+            })
+            .collect::<Vec<_>>();
         let file = |hint: String| {
             view! {
                 <div class="field">
@@ -143,7 +146,7 @@ pub fn action_fields(
                     name="written"
                     label=text.format
                     value=form.format().into_str()
-                    choices=formats.to_vec()
+                    choices=formats
                 />
                 {file}
             </div>
@@ -156,10 +159,12 @@ pub fn action_fields(
                 || invalid.as_ref().is_some_and(|(invalid_field, _)| {
                     matches!(invalid_field, FieldName::Mode | FieldName::Ttl | FieldName::Acl)
                 });
-            let modes = ZnodeMode::ALL.map(|mode| Choice {
-                value: mode.into_str().into(),
-                label: (text.mode_label)(mode).into(),
-            });
+            let modes = ZnodeMode::iter()
+                .map(|mode| Choice {
+                    value: mode.into_str().into(),
+                    label: (text.mode_label)(mode).into(),
+                })
+                .collect::<Vec<_>>();
             EitherOf6::A(view! {
                 <Field
                     name="name"
@@ -179,7 +184,7 @@ pub fn action_fields(
                             name="mode"
                             label=text.mode
                             value=form.mode.clone()
-                            choices=modes.to_vec()
+                            choices=modes
                             error=error_for(FieldName::Mode)
                         />
                         <Field

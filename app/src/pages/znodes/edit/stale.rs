@@ -1,7 +1,7 @@
 //! Asks for a new confirmation when a znode has changed while its dialog was open.
 
 use leptos::prelude::*;
-use menagerie_model::znodes::change::QuotaLimit;
+use menagerie_model::{IntoEnumIterator, znodes::change::QuotaLimit};
 use menagerie_view::znodes::{change::action::ZnodeAction, page::ZnodeChangePage};
 
 use crate::{
@@ -16,8 +16,7 @@ pub fn confirmation(message: String, current: &ZnodeChangePage) -> AnyView {
     let text = &messages().znode_change;
     let lines: Vec<String> = match current.action {
         ZnodeAction::Acl => current.form.acl.lines().map(str::to_owned).collect(),
-        ZnodeAction::Quota => QuotaLimit::ALL
-            .into_iter()
+        ZnodeAction::Quota => QuotaLimit::iter()
             .filter(|limit| !current.form.limit(*limit).is_empty())
             .map(|limit| format!("{}: {}", (text.limit)(limit), current.form.limit(limit)))
             .collect(),

@@ -6,7 +6,7 @@ use leptos::{
     prelude::*,
     task::spawn_local,
 };
-use menagerie_model::znodes::ZnodePath;
+use menagerie_model::{VariantArray, znodes::ZnodePath};
 use menagerie_view::znodes::{CHILDREN_PAGE_SIZE, change::action::ZnodeAction};
 
 use super::{
@@ -170,7 +170,7 @@ impl Controls {
             server_fns::list_znode_actions(self.explorer.name.get_value(), node.path.to_string());
         spawn_local(async move {
             // Without an answer everything is offered, and the dialog reports what is wrong.
-            let mut actions = request.await.unwrap_or_else(|_| ZnodeAction::ALL.to_vec());
+            let mut actions = request.await.unwrap_or_else(|_| ZnodeAction::VARIANTS.to_vec());
             actions.retain(|action| match action {
                 ZnodeAction::Delete => true,
                 ZnodeAction::Clear => is_single && node.is_parent(),

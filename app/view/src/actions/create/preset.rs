@@ -1,6 +1,7 @@
 //! Fills the form for a new ensemble from a preset.
 
 use menagerie_model::{
+    IntoEnumIterator,
     access::Scope,
     actions::create::{ClusterOffer, Preset, VersionOffer},
     ensemble::driver::DriverKind,
@@ -82,9 +83,7 @@ impl CreateForm {
 
     /// Returns the preset to show as selected, or `None` for a custom size.
     pub fn selected_preset(&self) -> Option<Preset> {
-        Preset::ALL
-            .into_iter()
-            .find(|preset| self.preset != CUSTOM_SIZE && self.matches_preset(*preset))
+        Preset::iter().find(|preset| self.preset != CUSTOM_SIZE && self.matches_preset(*preset))
     }
 
     /// Returns whether nothing was entered except, perhaps, cluster, namespace and name.

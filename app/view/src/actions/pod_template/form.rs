@@ -8,6 +8,7 @@ use crate::{
     original::{ListFormat, Original},
 };
 use menagerie_model::{
+    IntoEnumIterator,
     actions::pod_template::{
         DEFAULT_SERVICE_ACCOUNT, PodChange, PodFieldError, PodKey, PodTemplateSource,
         PodValueFormat, PodValues, ReadOnlyReason,
@@ -125,7 +126,7 @@ impl PodForm {
     ) -> Result<Vec<PodChange>, Vec<InvalidField>> {
         let mut changes = Vec::new();
         let mut errors = Vec::new();
-        for key in PodKey::ALL {
+        for key in PodKey::iter() {
             let before = current.get(&key);
             let Some(input) = self.rebased_value(key, before.map_or("", String::as_str)) else {
                 continue;

@@ -4,6 +4,7 @@
 
 use crate::{checkbox, original::Original};
 use menagerie_model::{
+    IntoEnumIterator,
     actions::settings::{
         SettingChange, SettingError, SettingKey, SettingValues, SettingsSource,
         table::FROM_TICK_TIME,
@@ -83,7 +84,7 @@ impl ConfigureForm {
     ) -> Result<Vec<SettingChange>, Vec<InvalidField>> {
         let mut changes = Vec::new();
         let mut errors = Vec::new();
-        for key in SettingKey::ALL {
+        for key in SettingKey::iter() {
             let Some(input) = self.value(key) else { continue };
             let before = current.get(&key);
             match new_value(source, key, input, before) {

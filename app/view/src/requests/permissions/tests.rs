@@ -44,17 +44,14 @@ fn caller(role: Role, scope: &str, is_requester: bool) -> Caller {
 }
 
 fn permitted(caller: &Caller, state: RequestState) -> Vec<RequestAction> {
-    RequestAction::ALL
-        .into_iter()
-        .filter(|action| caller.check(*action, &restart(state)).is_ok())
-        .collect()
+    RequestAction::iter().filter(|action| caller.check(*action, &restart(state)).is_ok()).collect()
 }
 
 #[test]
 fn every_role_scope_and_state_permits_only_its_actions() {
     for (role, is_requester) in Role::ALL.into_iter().flat_map(|role| [(role, false), (role, true)])
     {
-        for state in RequestState::ALL {
+        for state in RequestState::iter() {
             let expected: &[RequestAction] = match (role, is_requester, state) {
                 (Role::Admin | Role::Approver, false, RequestState::Pending) => &[Approve, Decline],
                 (Role::Admin | Role::Approver, false, RequestState::Approved) => {
@@ -78,11 +75,11 @@ fn every_role_scope_and_state_permits_only_its_actions() {
                 );
             }
             for scope in OUTSIDE {
-                let errors = RequestAction::ALL.map(|action| {
+                let errors = RequestAction::iter().map(|action| {
                     caller(role, scope, is_requester).check(action, &restart(state)).unwrap_err()
                 });
                 assert_eq!(
-                    errors.map(|error| error.into_str()),
+                    errors.map(|error| error.into_str()).collect::<Vec<_>>(),
                     ["no_request"; 4],
                     "{case}, {scope}"
                 );

@@ -42,9 +42,9 @@ fn every_malformed_field_is_reported() {
 #[test]
 fn field_names_are_distinct() {
     let mut names = vec!["scope", "reason", "revision", "step", CREATE_ACCOUNTS];
-    names.extend(PolicyField::ALL.map(<&str>::from));
-    names.extend(PolicyAction::ALL.map(<&str>::from));
-    names.extend(Preset::ALL.map(<&str>::from));
+    names.extend(PolicyField::iter().map(<&str>::from));
+    names.extend(PolicyAction::iter().map(<&str>::from));
+    names.extend(Preset::iter().map(<&str>::from));
     names.extend(Role::ALL.map(<&str>::from));
     assert_eq!(names.iter().collect::<std::collections::BTreeSet<_>>().len(), names.len());
 }

@@ -5,7 +5,7 @@ use crate::{
     original::{ListFormat, Original},
 };
 use menagerie_model::{
-    Timestamp, Zxid,
+    IntoEnumIterator, Timestamp, Zxid,
     form_field::{Field, FieldError},
     kubernetes::quantity::Quantity,
     variants::variants,
@@ -169,7 +169,7 @@ impl ZnodeForm {
 
     /// Returns the ACL or the quota that the form begins with, and its version.
     pub fn original_values(&self) -> Original {
-        let limits = QuotaLimit::ALL.map(|limit| (limit.into_str(), self.limit(limit)));
+        let limits = QuotaLimit::iter().map(|limit| (limit.into_str(), self.limit(limit)));
         Original::new(
             [("version", self.version.as_str()), ("acl", &self.acl)].into_iter().chain(limits),
         )
@@ -278,10 +278,7 @@ impl ZnodeForm {
     }
 
     pub fn format(&self) -> InputFormat {
-        InputFormat::ALL
-            .into_iter()
-            .find(|format| format.into_str() == self.format)
-            .unwrap_or_default()
+        InputFormat::iter().find(|format| format.into_str() == self.format).unwrap_or_default()
     }
 
     fn data(&self, file: Option<Vec<u8>>) -> Result<Option<Vec<u8>>, InvalidInput> {
@@ -324,8 +321,7 @@ impl ZnodeForm {
     }
 
     fn limits(&self) -> Result<QuotaLimits, InvalidInput> {
-        let given =
-            QuotaLimit::ALL.into_iter().filter(|limit| !self.limit(*limit).trim().is_empty());
+        let given = QuotaLimit::iter().filter(|limit| !self.limit(*limit).trim().is_empty());
         given.map(|limit| Ok((limit, parse_limit(limit, self.limit(limit).trim())?))).collect()
     }
 
