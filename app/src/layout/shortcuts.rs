@@ -21,7 +21,7 @@ pub fn ShortcutHints() -> impl IntoView {
 fn kind_for_hints(path: &str) -> PageKind {
     match (page_kind(path), &path.split('/').collect::<Vec<_>>()[..]) {
         (PageKind::Ensemble, [_, _, cluster, namespace, name, ..])
-            if !EnsembleName::new(*cluster, *namespace, *name).has_pods() =>
+            if !EnsembleName::new(*cluster, *namespace, *name).kind().has_pods() =>
         {
             PageKind::Other
         }

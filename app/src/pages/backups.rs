@@ -14,7 +14,7 @@ mod stored;
 use std::time::Duration;
 
 use leptos::prelude::*;
-use menagerie_model::{Verb, rehearsal::Rehearsal};
+use menagerie_model::{EnsembleKind, EnsembleName, Verb, rehearsal::Rehearsal};
 use menagerie_routes as routes;
 use menagerie_routes::RestoreQuery;
 use menagerie_view::backups::{
@@ -119,7 +119,7 @@ fn Body(
             </form>
         }
     });
-    let move_link = (page.can_manage && !page.ensemble.is_tenant()).then(|| {
+    let move_link = (page.can_manage && has_own_tree(&page.ensemble)).then(|| {
         view! {
             <a
                 class="btn"
@@ -193,8 +193,8 @@ fn Body(
     } else {
         (page.assigned > 0).then(|| assigned_form(&page))
     };
-    let upload =
-        (page.exact.can_upload && !page.ensemble.is_tenant()).then(|| upload_form(&page.ensemble));
+    let upload = (page.exact.can_upload && has_own_tree(&page.ensemble))
+        .then(|| upload_form(&page.ensemble));
     let has_forms = mode.is_some()
         || schedule_form.is_some()
         || rehearsal_form.is_some()
@@ -219,5 +219,13 @@ fn Body(
             </div>
             {forms}
         </div>
+    }
+}
+
+/// Returns whether the whole tree is the ensemble's, so that it can be moved or replaced.
+fn has_own_tree(name: &EnsembleName) -> bool {
+    match name.kind() {
+        EnsembleKind::Kubernetes | EnsembleKind::ByAddress => true,
+        EnsembleKind::Tenant => false,
     }
 }

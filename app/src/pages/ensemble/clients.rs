@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use leptos::{prelude::*, task::spawn_local};
 use menagerie_i18n::number::{bytes, rate, thousands};
-use menagerie_model::{EnsembleName, znodes::escape_invisible};
+use menagerie_model::{EnsembleKind, EnsembleName, znodes::escape_invisible};
 use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
 use menagerie_view::ensemble::client_load::{ClientLoad, LoadQuery, PathLoad};
@@ -114,7 +114,8 @@ fn Body(
 ) -> impl IntoView {
     let text = &messages().clients;
     let filter = list_filter(routes::clients(&name), list, text.filter);
-    let writes = name.has_pods().then(|| routes::writes(&name, &Default::default()).to_string());
+    let writes =
+        name.kind().has_pods().then(|| routes::writes(&name, &Default::default()).to_string());
     let writes = move || {
         writes.clone().map(|href| {
             view! {
@@ -125,7 +126,10 @@ fn Body(
         })
     };
     // Members count by top-level path, which tenants share.
-    let has_paths = !name.is_tenant();
+    let has_paths = match name.kind() {
+        EnsembleKind::Kubernetes | EnsembleKind::ByAddress => true,
+        EnsembleKind::Tenant => false,
+    };
     let live = Live::start(name, query, load);
     let has_scripts = RwSignal::new(false);
     Effect::new(move |_| has_scripts.set(true));

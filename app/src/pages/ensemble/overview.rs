@@ -16,7 +16,7 @@ mod waiting;
 
 use leptos::{either::Either, prelude::*, task::spawn_local};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Member, Timestamp,
+    EnsembleKind, EnsembleName, EnsembleStatus, Member, Timestamp,
     ensemble::status::KubeEvent,
     opensaola::ActionRow,
     operations::{OperationRow, query::OperationQuery},
@@ -72,7 +72,11 @@ pub fn Ensemble() -> impl IntoView {
 fn Body(frame: Frame, page: EnsemblePage) -> impl IntoView {
     let name = page.status.name.clone();
     let cluster = name.cluster.clone();
-    let has_objects = name.has_pods();
+    let has_objects = name.kind().has_pods();
+    let is_tenant = match name.kind() {
+        EnsembleKind::Kubernetes | EnsembleKind::ByAddress => false,
+        EnsembleKind::Tenant => true,
+    };
     let state = frame.follow(page);
     let forbidden = Memo::new(move |_| state.with(|page| page.forbidden.clone()));
     view! {
@@ -86,7 +90,7 @@ fn Body(frame: Frame, page: EnsemblePage) -> impl IntoView {
             <WaitingRequests state />
             <Verdict state />
             <Findings state />
-            {if name.is_tenant() {
+            {if is_tenant {
                 tenant::render_tenant(state)
             } else {
                 erased(

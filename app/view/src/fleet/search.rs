@@ -1,7 +1,7 @@
 //! The query and results of the global search.
 
 use menagerie_model::{
-    EnsembleName, Health, MyId, Verb,
+    EnsembleKind, EnsembleName, Health, MyId, Verb,
     access::{Rights, Scope},
     actions::ActionKind,
     operations::OperationRow,
@@ -98,21 +98,13 @@ impl SearchHit {
     /// Returns whether a user who can see the result's ensemble may also open the result.
     pub fn is_permitted(&self, rights: &Rights) -> bool {
         match self {
-            Self::Action { ensemble, .. } if !ensemble.has_pods() => false,
-            Self::Subpage { ensemble, page } if !ensemble.has_pods() && page.needs_kubernetes() => {
-                false
+            Self::Action { ensemble, action } => {
+                ensemble.kind().has_pods() && rights.may(action.descriptor().verb, ensemble)
             }
-            Self::Subpage { ensemble, page: Subpage::Move | Subpage::History }
-                if ensemble.is_tenant() =>
-            {
-                false
-            }
-            Self::Subpage { ensemble, page: Subpage::TenantSettings } if !ensemble.is_tenant() => {
-                false
-            }
-            Self::Action { ensemble, action } => rights.may(action.descriptor().verb, ensemble),
             Self::Page { page, cluster } => page.is_permitted(rights, cluster),
-            Self::Subpage { ensemble, page } => rights.may(page.verb(), ensemble),
+            Self::Subpage { ensemble, page } => {
+                page.exists_for(ensemble.kind()) && rights.may(page.verb(), ensemble)
+            }
             Self::Znode { ensemble, path, action } => {
                 rights.may_at(action.map_or(Verb::ZnodeRead, ZnodeAction::verb), ensemble, path)
             }
@@ -216,6 +208,16 @@ pub enum Subpage {
 
 impl Subpage {
     pub const ALL: &[Self] = Self::VARIANTS;
+
+    fn exists_for(self, kind: EnsembleKind) -> bool {
+        match kind {
+            EnsembleKind::Kubernetes => self != Self::TenantSettings,
+            EnsembleKind::ByAddress => self != Self::TenantSettings && !self.needs_kubernetes(),
+            EnsembleKind::Tenant => {
+                !matches!(self, Self::Move | Self::History) && !self.needs_kubernetes()
+            }
+        }
+    }
 
     const fn needs_kubernetes(self) -> bool {
         matches!(

@@ -1,6 +1,6 @@
 //! Builds the verdict on an ensemble's health.
 
-use menagerie_model::{EnsembleStatus, Health, MyId, Timestamp};
+use menagerie_model::{EnsembleKind, EnsembleStatus, Health, MyId, Timestamp};
 
 use super::{
     super::{COMMA, actions::stop, count, list, time::TIME},
@@ -111,10 +111,10 @@ fn detail(status: &EnsembleStatus) -> String {
             "A write reaches only the server that accepted it.",
             "写入只会到达接受它的那个服务器。"
         ),
-        Detail::Unknown if status.name.is_by_address() && !status.is_partly_visible() => {
+        Detail::Unknown if is_by_address(status) && !status.is_partly_visible() => {
             message!("It may still serve its clients.", "它可能仍在服务客户端。")
         }
-        Detail::Unknown if !status.name.is_by_address() => {
+        Detail::Unknown if !is_by_address(status) => {
             message!(
                 "Ready pods do not prove a quorum.",
                 "Pod 就绪不代表成员健康，因此状态显示为未知。"
@@ -231,5 +231,12 @@ fn one_of(ids: &[MyId]) -> String {
     match ids {
         [one] => message!("voter {one}", "投票成员 {one}"),
         many => message!("one of voters {}", "投票成员 {} 之一", to_strings(many).join(COMMA)),
+    }
+}
+
+fn is_by_address(status: &EnsembleStatus) -> bool {
+    match status.name.kind() {
+        EnsembleKind::Kubernetes | EnsembleKind::Tenant => false,
+        EnsembleKind::ByAddress => true,
     }
 }

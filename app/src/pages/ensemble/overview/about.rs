@@ -22,7 +22,7 @@ pub fn About(state: PageState) -> impl IntoView {
     let facts = reactive(move || {
         state.with(|page| {
             let status = &page.status;
-            let has_objects = status.name.has_pods();
+            let has_objects = status.name.kind().has_pods();
             let hide = routes::object(&status.name, ObjectAction::Hide).to_string();
             let hide = page.can_hide.then(|| {
                 view! {

@@ -1,7 +1,9 @@
 //! The frame's header: the ensemble's name, health, tags and actions.
 
 use leptos::prelude::*;
-use menagerie_model::{EnsembleName, actions::ActionKind, ensemble::driver::DriverKind};
+use menagerie_model::{
+    EnsembleKind, EnsembleName, actions::ActionKind, ensemble::driver::DriverKind,
+};
 use menagerie_routes as routes;
 use menagerie_view::backups::restore::RestoreChoice;
 use menagerie_view::ensemble::{
@@ -74,7 +76,7 @@ pub fn Header(state: PageState, is_gone: RwSignal<bool>) -> impl IntoView {
                                 .is_none()
                                 .then(|| view! { <QuorumBarView bar=status.quorum_bar.clone() /> })}
                         </span>
-                        {(!name.is_by_address())
+                        {has_cluster(name.kind())
                             .then(|| view! { <span class="tag">{name.cluster.clone()}</span> })}
                         <span class="tag">{driver}</span>
                         {status
@@ -133,5 +135,12 @@ fn action_link(
             <Icon name=icon />
             {(messages().excerpts.action_title)(button.action)}
         </a>
+    }
+}
+
+const fn has_cluster(kind: EnsembleKind) -> bool {
+    match kind {
+        EnsembleKind::Kubernetes | EnsembleKind::Tenant => true,
+        EnsembleKind::ByAddress => false,
     }
 }

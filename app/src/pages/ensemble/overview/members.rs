@@ -3,7 +3,7 @@
 
 use leptos::{either::Either, prelude::*};
 use menagerie_i18n::number::latency;
-use menagerie_model::{Member, VoterState};
+use menagerie_model::{EnsembleKind, Member, VoterState};
 use menagerie_view::ensemble::page::EnsemblePage;
 
 use super::{
@@ -22,7 +22,7 @@ pub fn Members(state: PageState) -> impl IntoView {
     let text = &messages().ensemble;
     let name = state
         .with_untracked(|page| format!("{}/{}", page.status.name.namespace, page.status.name.name));
-    let has_pods = state.with_untracked(|page| !page.status.name.is_by_address());
+    let has_pods = state.with_untracked(|page| shows_pods(page.status.name.kind()));
     let menus = memo(move || {
         state.with(|page| {
             page.status
@@ -49,6 +49,13 @@ pub fn Members(state: PageState) -> impl IntoView {
                 </table>
             </div>
         </Panel>
+    }
+}
+
+const fn shows_pods(kind: EnsembleKind) -> bool {
+    match kind {
+        EnsembleKind::Kubernetes | EnsembleKind::Tenant => true,
+        EnsembleKind::ByAddress => false,
     }
 }
 
@@ -138,7 +145,7 @@ fn cells(page: &EnsemblePage, member: &Member) -> impl IntoView + use<> {
     // stale.
     let behind = if member.state.is_serving() { member.behind.map(u64::from) } else { None };
     let srvr = if member.state.is_serving() { sample.map(|sample| &sample.value) } else { None };
-    let has_pods = !page.status.name.is_by_address();
+    let has_pods = shows_pods(page.status.name.kind());
     let facts = member.facts.as_deref();
     let age = sample.map(|sample| {
         view! {

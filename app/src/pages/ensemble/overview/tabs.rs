@@ -3,7 +3,7 @@
 
 use leptos::{prelude::*, web_sys::Element};
 use menagerie_i18n::number::thousands;
-use menagerie_model::{EnsembleName, audit::AuditQuery};
+use menagerie_model::{EnsembleKind, EnsembleName, audit::AuditQuery};
 use menagerie_routes::{self as routes, EnsembleTab, Href};
 use menagerie_view::{
     ensemble::page::EnsemblePage, timeline::range::TimeQuery, znodes::ZnodeQuery,
@@ -118,10 +118,10 @@ fn tabs(
             })
         })
     };
-    let settings = if name.is_tenant() {
-        routes::tenants::settings(name, &Default::default())
-    } else {
-        routes::ensemble_settings(name)
+    let (settings, has_settings) = match name.kind() {
+        EnsembleKind::Kubernetes => (routes::ensemble_settings(name), true),
+        EnsembleKind::ByAddress => (routes::ensemble_settings(name), false),
+        EnsembleKind::Tenant => (routes::tenants::settings(name, &Default::default()), true),
     };
     let tabs = [
         tab(EnsembleTab::Overview, messages().ensemble.overview, routes::ensemble(name), true),
@@ -154,7 +154,7 @@ fn tabs(
             EnsembleTab::Settings,
             messages().shell.settings,
             settings,
-            offer.exists && !name.is_by_address(),
+            offer.exists && has_settings,
         ),
     ];
     tabs.into_iter().flatten().collect()

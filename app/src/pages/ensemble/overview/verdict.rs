@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    Health,
+    EnsembleKind, Health,
     actions::{ActionKind, remedy::lacks_cure},
 };
 use menagerie_routes::{self as routes, Runbook};
@@ -115,8 +115,10 @@ fn blocked_actions(page: &EnsemblePage) -> impl IntoView + use<> {
             (messages().ensemble.blocked)(&actions, language().select(&blocker.reasons).as_str())
         }
     });
-    let by_address =
-        page.status.name.is_by_address().then(|| messages().ensemble.by_address.to_owned());
+    let by_address = match page.status.name.kind() {
+        EnsembleKind::Kubernetes | EnsembleKind::Tenant => None,
+        EnsembleKind::ByAddress => Some(messages().ensemble.by_address.to_owned()),
+    };
     let tenant =
         page.status.tenant.as_ref().map(|_| messages().ensemble.tenant.no_actions.to_owned());
     let blocked =

@@ -4,7 +4,7 @@ use leptos::{
     either::{Either, EitherOf3},
     prelude::*,
 };
-use menagerie_model::{Health, Timestamp};
+use menagerie_model::{EnsembleKind, Health, Timestamp};
 use menagerie_routes as routes;
 use menagerie_view::{fleet::FleetRow, requests::bulk::page::ENSEMBLES_PARAM};
 
@@ -112,8 +112,7 @@ fn cells(
                 {reason}
             </th>
             <td>
-                {(!row.name.is_tenant())
-                    .then(|| view! { <QuorumBarView bar=row.quorum_bar.clone() /> })}
+                {has_members(row).then(|| view! { <QuorumBarView bar=row.quorum_bar.clone() /> })}
             </td>
             <td class="n opt" data-s=if needs_attention { margin_tone(row.health) } else { None }>
                 {margin(row)}
@@ -151,12 +150,19 @@ const fn margin_tone(health: Health) -> Option<&'static str> {
     }
 }
 
+fn has_members(row: &FleetRow) -> bool {
+    match row.name.kind() {
+        EnsembleKind::Kubernetes | EnsembleKind::ByAddress => true,
+        EnsembleKind::Tenant => false,
+    }
+}
+
 /// Renders how many failures the ensemble tolerates or, without a quorum, how many more voters it
 /// needs.
 fn margin(row: &FleetRow) -> impl IntoView + use<> {
     let text = &messages().fleet;
     match (row.health, row.survives) {
-        _ if row.name.is_tenant() => EitherOf3::A(view! { <Dash /> }),
+        _ if !has_members(row) => EitherOf3::A(view! { <Dash /> }),
         (Health::Stopped, _) => EitherOf3::A(view! { <Dash /> }),
         (Health::NoQuorum, _) => {
             let quorum = row.quorum_bar.quorum();
