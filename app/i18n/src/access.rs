@@ -6,6 +6,8 @@ pub mod roles;
 use menagerie_model::access::{AccountKind, Binding, RoleMatch, Scheme, Scope, Verb};
 use menagerie_view::access::email::EmailSettings;
 
+use crate::Explained;
+
 /// The access pages.
 pub struct AccessMessages {
     pub title: &'static str,
@@ -182,7 +184,7 @@ pub struct CredentialMessages {
     pub remove: &'static str,
     pub actions: &'static str,
     /// The message and advice for when no encryption key is configured.
-    pub no_key: [&'static str; 2],
+    pub no_key: Explained,
 }
 
 /// The page with the user's own web sessions and password.

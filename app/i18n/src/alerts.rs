@@ -11,6 +11,7 @@ use menagerie_model::{
 };
 
 use super::Messages;
+use crate::Explained;
 
 pub struct AlertMessages {
     pub title: &'static str,
@@ -20,10 +21,10 @@ pub struct AlertMessages {
     pub rules: &'static str,
     pub receivers: &'static str,
     pub show_all: &'static str,
-    pub disabled: [&'static str; 2],
-    pub no_receivers: [&'static str; 2],
-    pub none: [&'static str; 2],
-    pub no_match: [&'static str; 2],
+    pub disabled: Explained,
+    pub no_receivers: Explained,
+    pub none: Explained,
+    pub no_match: Explained,
     pub search: &'static str,
     pub clear_filters: &'static str,
     /// The names of the filters for severity, state and rule.

@@ -10,6 +10,8 @@ use menagerie_model::{
     backups::{BackupState, Restore},
 };
 
+use crate::Explained;
+
 pub struct BackupMessages {
     pub title: &'static str,
     pub move_title: &'static str,
@@ -54,7 +56,7 @@ pub struct BackupMessages {
     pub denied: fn(u64) -> String,
     pub substituted: fn(u64) -> String,
     pub no_counters: &'static str,
-    pub bookkeeper_warning: [&'static str; 2],
+    pub bookkeeper_warning: Explained,
     pub substitute: &'static str,
     pub substitute_hint: &'static str,
     pub compare: &'static str,

@@ -5,8 +5,6 @@
 //! fills them in, for all languages at once. Markup contains no text, and messages contain no
 //! markup. Text from Kubernetes and ZooKeeper is shown verbatim.
 //!
-//! An array of two strings is a headline and its explanation, unless its field says otherwise.
-//!
 //! This crate also runs in the browser. It must not depend on the UI crates or the server.
 //!
 //! # Invariants
@@ -158,6 +156,26 @@ pub struct PageMessages {
     pub rehearsal: backups::rehearsal::RehearsalMessages,
     pub stored_backups: backups::stored::StoredBackupMessages,
     pub znodes: znodes::ZnodeMessages,
+}
+
+/// A headline and its explanation.
+#[derive(Clone, Copy)]
+pub struct Explained<T = &'static str> {
+    pub title: T,
+    pub detail: T,
+}
+
+impl Explained<String> {
+    /// Returns both parts as one text.
+    pub fn join(&self, separator: &str) -> String {
+        format!("{}{separator}{}", self.title, self.detail)
+    }
+}
+
+impl From<Explained> for Explained<String> {
+    fn from(text: Explained) -> Self {
+        Self { title: text.title.into(), detail: text.detail.into() }
+    }
 }
 
 /// The messages that the browser has downloaded for the document's language. Unused on the server.

@@ -2,6 +2,8 @@
 
 use menagerie_model::moves::{MoveControl, MoveFact, MoveMethod, MoveStage};
 
+use crate::Explained;
+
 pub struct MoveMessages {
     pub intro: &'static str,
     pub requested: &'static str,
@@ -15,10 +17,10 @@ pub struct MoveMessages {
     pub begin: &'static str,
     /// The titles of the four steps.
     pub steps: [&'static str; 4],
-    pub method: fn(MoveMethod) -> [String; 2],
-    pub fact: fn(&MoveFact) -> [String; 2],
+    pub method: fn(MoveMethod) -> Explained<String>,
+    pub fact: fn(&MoveFact) -> Explained<String>,
     /// Takes the target.
-    pub stage: fn(MoveStage, &str) -> [String; 2],
+    pub stage: fn(MoveStage, &str) -> Explained<String>,
     pub control: fn(MoveControl) -> &'static str,
     pub copy_again: &'static str,
     pub copy_again_hint: &'static str,

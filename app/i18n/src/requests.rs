@@ -10,18 +10,20 @@ use menagerie_model::{
 };
 use menagerie_view::requests::{page::RequestView, permissions::RequestAction};
 
+use crate::Explained;
+
 pub struct RequestMessages {
     pub title: &'static str,
     /// The label of the links to the lists of changes.
     pub kinds: &'static str,
-    pub no_changes: [&'static str; 2],
+    pub no_changes: Explained,
     pub other_changes: &'static str,
     pub whole_inbox: &'static str,
     pub change_count: fn(u64) -> String,
     pub filter: &'static str,
     pub request_role: &'static str,
     pub clear_filter: &'static str,
-    pub no_match: [&'static str; 2],
+    pub no_match: Explained,
     pub newest: &'static str,
     pub status: &'static str,
     pub change: &'static str,
@@ -48,7 +50,7 @@ pub struct RequestMessages {
     pub decide: &'static str,
     pub comment: &'static str,
     pub policy: &'static str,
-    pub needs_approval: [&'static str; 2],
+    pub needs_approval: Explained,
     pub submit: &'static str,
     pub schedule: &'static str,
     pub start_at: &'static str,
@@ -58,7 +60,7 @@ pub struct RequestMessages {
     pub emergency_reason: &'static str,
     pub emergency_hint: &'static str,
     pub view: fn(RequestView) -> &'static str,
-    pub empty: fn(RequestView) -> [&'static str; 2],
+    pub empty: fn(RequestView) -> Explained,
     pub count: fn(u64) -> String,
     /// The requested change, without its scope: `Scale to 5 voters`.
     pub subject: fn(&Subject) -> String,
@@ -70,7 +72,7 @@ pub struct RequestMessages {
     pub cause: fn(&Cause) -> String,
     pub start_time: fn(StartTime) -> String,
     /// Announces that a change will wait. Takes the next opening, if there is one.
-    pub waits: fn(Option<Timestamp>) -> [String; 2],
+    pub waits: fn(Option<Timestamp>) -> Explained<String>,
     pub action: fn(RequestAction) -> &'static str,
     /// Says what an action does, and whether it needs a comment.
     pub action_hint: fn(RequestAction) -> &'static str,

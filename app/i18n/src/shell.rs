@@ -8,6 +8,7 @@ use menagerie_routes::PageKind;
 use menagerie_view::fleet::installation::{SettingsSection, SetupStep};
 
 use super::{punctuation::Punctuation, time::Span};
+use crate::Explained;
 
 /// Key sequences, each with its description.
 pub type Shortcuts = &'static [(&'static [&'static str], &'static str)];
@@ -35,7 +36,7 @@ pub struct ShellMessages {
     pub settings: &'static str,
     pub settings_section: fn(SettingsSection) -> &'static str,
     pub checklist: &'static str,
-    pub setup_step: fn(SetupStep) -> [&'static str; 2],
+    pub setup_step: fn(SetupStep) -> Explained,
     pub step_done: &'static str,
     pub packages: &'static str,
     pub audit: &'static str,

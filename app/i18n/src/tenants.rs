@@ -3,11 +3,13 @@
 use menagerie_model::tenants::{IsolationFact, TenantChange, TenantField, TenantQuota};
 use menagerie_view::tenants::{ClosingPlan, TenantPlan};
 
+use crate::Explained;
+
 pub struct TenantMessages {
     pub own_ensemble: &'static str,
     pub new_tenant: &'static str,
     pub intro: &'static str,
-    pub no_offer: [&'static str; 2],
+    pub no_offer: Explained,
     pub field: fn(TenantField) -> &'static str,
     pub namespace: &'static str,
     pub namespace_hint: &'static str,
@@ -27,8 +29,8 @@ pub struct TenantMessages {
     pub existing: &'static str,
     pub quota: fn(TenantQuota) -> String,
     pub isolation: &'static str,
-    pub isolation_fact: fn(&IsolationFact) -> [String; 2],
-    pub not_isolated: [&'static str; 2],
+    pub isolation_fact: fn(&IsolationFact) -> Explained<String>,
+    pub not_isolated: Explained,
     pub still_connected: &'static str,
     pub resize: &'static str,
     pub review_quota: &'static str,
@@ -55,7 +57,7 @@ pub struct TenantMessages {
     pub spare_hint: &'static str,
     pub save: fn(bool) -> &'static str,
     /// Takes the numbers of logins that are ready, to add, and to remove.
-    pub logins: fn(u64, u64, u64) -> [String; 2],
+    pub logins: fn(u64, u64, u64) -> Explained<String>,
     pub refill: &'static str,
     pub tenants: &'static str,
     pub no_tenants: &'static str,

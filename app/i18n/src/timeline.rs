@@ -9,6 +9,7 @@ use super::{
     Messages,
     number::{bytes, decimals, rate, thousands},
 };
+use crate::Explained;
 
 pub struct TimelineMessages {
     pub title: &'static str,
@@ -27,8 +28,8 @@ pub struct TimelineMessages {
     pub zone: &'static str,
     pub set_zone: &'static str,
     pub browser_zone: fn(&str) -> String,
-    pub invalid_range: [&'static str; 2],
-    pub invalid_zone: [&'static str; 2],
+    pub invalid_range: Explained,
+    pub invalid_zone: Explained,
     pub time: fn(&str) -> String,
     pub submit: &'static str,
     pub now: &'static str,

@@ -10,6 +10,8 @@ pub mod usage;
 use menagerie_model::znodes::{DataFormat, Stat};
 use menagerie_view::znodes::{DisplayMode, explorer::ChildColumn, page::QueueKind};
 
+use crate::Explained;
+
 pub struct ZnodeMessages {
     pub title: &'static str,
     pub path: &'static str,
@@ -75,7 +77,7 @@ pub struct ZnodeMessages {
     pub acl_caption: fn(i32) -> String,
     pub acl_denied: &'static str,
     /// The warning and its explanation for ensembles that skip ACL checks.
-    pub acl_skipped: [&'static str; 2],
+    pub acl_skipped: Explained,
     pub identity: &'static str,
     /// The five permissions, as letter and name.
     pub permissions: [(&'static str, &'static str); 5],
@@ -89,7 +91,7 @@ pub struct ZnodeMessages {
     /// Precedes the time at which a large table was sorted.
     pub sorted: &'static str,
     pub sort_again: &'static str,
-    pub unsorted: [&'static str; 2],
+    pub unsorted: Explained,
     pub unlisted: &'static str,
     pub unreadable: &'static str,
     pub loading: &'static str,

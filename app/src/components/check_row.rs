@@ -1,6 +1,7 @@
 //! One line of a plan's checks.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::plan::GuardOutcome;
 
 use crate::{
@@ -20,7 +21,7 @@ pub const fn outcome_shape(outcome: GuardOutcome) -> Shape {
 /// Renders an item of a list with the class `guards`. `link` has a URL and its label.
 pub fn check_row(
     shape: Shape,
-    [headline, detail]: [String; 2],
+    Explained { title, detail }: Explained<String>,
     link: Option<(String, &'static str)>,
 ) -> AnyView {
     let link = link.map(|(href, label)| {
@@ -35,7 +36,7 @@ pub fn check_row(
                 <Mark shape />
             </span>
             <p>
-                <b>{headline}</b>
+                <b>{title}</b>
                 {punctuation().space}
                 <span class="soft">{detail}</span>
                 {link}

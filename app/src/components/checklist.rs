@@ -1,6 +1,7 @@
 //! The steps that a new installation needs.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_routes as routes;
 use menagerie_view::fleet::installation::{Checklist, SetupStep};
 
@@ -14,7 +15,7 @@ use crate::{
 pub fn checklist(steps: Checklist) -> Option<AnyView> {
     let text = &messages().shell;
     let row = |(step, is_done): (SetupStep, bool)| {
-        let [title, detail] = (text.setup_step)(step);
+        let Explained { title, detail } = (text.setup_step)(step);
         let shape = if is_done { Shape::Ok } else { Shape::Wait };
         let content = if is_done {
             erased(

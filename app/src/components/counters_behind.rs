@@ -1,6 +1,7 @@
 //! The warning about sequence counters that aren't carried over.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::znodes::{ZnodePath, escape_invisible};
 
 use crate::{
@@ -15,7 +16,7 @@ const MAX_LISTED: usize = 20;
 pub fn counters_behind(parents: &[ZnodePath], count: u64) -> Option<AnyView> {
     let listed: Vec<String> =
         parents.iter().take(MAX_LISTED).map(|parent| escape_invisible(parent.as_str())).collect();
-    let [title, detail] = (messages().znode_change.counters_reset)(
+    let Explained { title, detail } = (messages().znode_change.counters_reset)(
         &listed.join(", "),
         count.saturating_sub(listed.len() as u64),
     );

@@ -1,6 +1,7 @@
 //! The preview for an approver of a change that isn't an operation.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::tenants::TenantChange;
 use menagerie_model::{
     plan::DiffLine,
@@ -22,7 +23,7 @@ use crate::{
 pub fn DirectChangePreview(preview: DirectPreview) -> impl IntoView {
     let text = &messages().direct_change;
     let no_undo = preview.no_undo.map(|reason| {
-        let [title, detail] = (messages().znode_change.no_undo)(reason);
+        let Explained { title, detail } = (messages().znode_change.no_undo)(reason);
         view! { <Note shape=Shape::Warn title detail /> }
     });
     let note = if let Effect::Znodes(znodes) = &preview.change.effect {

@@ -11,6 +11,7 @@ mod summary;
 
 pub use self::page::{Confirming, plan_page, use_confirming};
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::plan::{DiffLine, Guard, GuardFact, GuardOutcome, Plan, PlannedStep, Write};
 use menagerie_routes as routes;
 use menagerie_routes::Href;
@@ -160,7 +161,10 @@ fn guard_row(guard: Guard) -> AnyView {
     };
     super::check_row(
         shape,
-        [(text.guard)(&guard.fact), (text.guard_note)(&guard.fact).unwrap_or_default()],
+        Explained {
+            title: (text.guard)(&guard.fact),
+            detail: (text.guard_note)(&guard.fact).unwrap_or_default(),
+        },
         running,
     )
 }

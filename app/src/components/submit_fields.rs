@@ -2,6 +2,7 @@
 //! and the emergency override.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::self_service::policy::{PolicyDecision, PolicyFact, Timing};
 use menagerie_routes::SubmitForm;
 
@@ -56,7 +57,7 @@ pub fn SubmitFields(
     let text = &messages().request;
     let decision = decision.unwrap_or_default();
     let input = entered.map_or_else(use_submit_input, RwSignal::new);
-    let [title, detail] = text.needs_approval;
+    let Explained { title, detail } = text.needs_approval;
     let approval =
         decision.needs_approval().then(|| view! { <Note shape=Shape::Warn title detail /> });
     let wait = match decision.timing() {
@@ -68,7 +69,7 @@ pub fn SubmitFields(
         (wait.is_some() || needs_emergency).then(|| emergency_field(input, needs_emergency));
     erased(view! {
         {approval}
-        {wait.map(|[title, detail]| view! { <Note shape=Shape::Wait title detail /> })}
+        {wait.map(|Explained { title, detail }| view! { <Note shape=Shape::Wait title detail /> })}
         {start_fields(input, time_zones(&decision, &input.get_untracked().start_zone))}
         {emergency}
     })

@@ -4,6 +4,7 @@ use leptos::{
     prelude::*,
     web_sys::js_sys::{Intl, Reflect},
 };
+use menagerie_i18n::Explained;
 use menagerie_model::Timestamp;
 use menagerie_routes::Href;
 use menagerie_view::timeline::range::{RANGES, TimeError, TimeQuery};
@@ -57,7 +58,7 @@ pub fn TimeBar(axis: TimeAxis) -> impl IntoView {
         }
     });
     let error = window.error.map(|error| {
-        let [title, detail] =
+        let Explained { title, detail } =
             if error == TimeError::Zone { text.invalid_zone } else { text.invalid_range };
         view! { <Note shape=Shape::Warn title detail /> }
     });

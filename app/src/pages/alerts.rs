@@ -12,6 +12,7 @@ pub(super) mod rules;
 use std::{sync::Arc, time::Duration};
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{
     EnsembleName,
     alerts::{Alert, Severity},
@@ -207,13 +208,14 @@ fn body(mut page: AlertsPage, mut query: AlertQuery, form: MuteForm, input: Time
 
 fn empty(query: &AlertQuery) -> AnyView {
     let text = messages();
-    let (icon, [title, detail]) = match query {
+    let (icon, Explained { title, detail }) = match query {
         _ if query.is_filtered() || !matches!(query.scope.as_str(), "" | "*") => {
             (IconName::Search, text.alerts.no_match)
         }
-        _ if query.ensemble.is_empty() => {
-            (IconName::Check, [text.finding.fleet.none, text.finding.fleet.none_detail])
-        }
+        _ if query.ensemble.is_empty() => (
+            IconName::Check,
+            Explained { title: text.finding.fleet.none, detail: text.finding.fleet.none_detail },
+        ),
         _ => (IconName::Check, text.alerts.none),
     };
     erased(view! {

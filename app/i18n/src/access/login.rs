@@ -1,5 +1,7 @@
 //! Messages of the sign-in page.
 
+use crate::Explained;
+
 pub struct LoginMessages {
     pub title: &'static str,
     pub name: &'static str,
@@ -9,7 +11,7 @@ pub struct LoginMessages {
     pub first_admin: [&'static str; 3],
     /// The title and the explanation of the step that replaces a password which someone else has
     /// set.
-    pub choose_password: [&'static str; 2],
+    pub choose_password: Explained,
     /// The OpenID Connect button. Takes the provider's display name.
     pub oidc_sign_in: fn(&str) -> String,
     pub or: &'static str,

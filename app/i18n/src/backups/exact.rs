@@ -11,10 +11,12 @@ use menagerie_model::{
 };
 use menagerie_view::backups::past::{PastComparison, PastData, PastWrite};
 
+use crate::Explained;
+
 pub struct ExactBackupMessages {
     pub title: &'static str,
     pub hint: &'static str,
-    pub lacks_permission: [&'static str; 2],
+    pub lacks_permission: Explained,
     pub summary: fn(&ExactBackup) -> String,
     pub cause: fn(BackupCause) -> Option<&'static str>,
     pub unverified: &'static str,

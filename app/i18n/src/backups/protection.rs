@@ -7,6 +7,8 @@ use menagerie_model::{
 };
 use menagerie_view::backups::protection::Protection;
 
+use crate::Explained;
+
 pub struct ProtectionMessages {
     pub mode: fn(BackupMode) -> &'static str,
     /// Says which backups an ensemble gets, who has turned them on, and why Menagerie has chosen
@@ -15,14 +17,14 @@ pub struct ProtectionMessages {
     /// Whether it is protected, to which times it can go back, and when that was proven.
     pub questions: [&'static str; 3],
     /// A short answer, and a sentence about it.
-    pub protection: fn(Protection) -> [&'static str; 2],
+    pub protection: fn(Protection) -> Explained,
     pub any_second: &'static str,
     pub only_backups: &'static str,
     pub no_times: &'static str,
     /// Takes the number of backups, and the times of the oldest and the newest.
     pub backups: fn(u64, Timestamp, Timestamp) -> String,
     pub earlier_periods: fn(u64) -> String,
-    pub never_proven: [&'static str; 2],
+    pub never_proven: Explained,
     pub proven: &'static str,
     pub how_to_prove: &'static str,
     pub needs_admin: &'static str,

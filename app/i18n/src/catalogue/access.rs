@@ -3,9 +3,12 @@ pub(super) mod roles;
 use menagerie_model::access::{AccountKind, RoleMatch, Scheme, Scope, Verb};
 
 use super::{list, list_with, problem::verb_label};
-use crate::access::{
-    AccessMessages, CredentialMessages, OidcMessages, OneTimeSecretMessages, PermissionMessages,
-    ProfileMessages, RoleTableMessages, TokenMessages, UserMessages,
+use crate::{
+    Explained,
+    access::{
+        AccessMessages, CredentialMessages, OidcMessages, OneTimeSecretMessages,
+        PermissionMessages, ProfileMessages, RoleTableMessages, TokenMessages, UserMessages,
+    },
 };
 
 pub const ACCESS: AccessMessages = AccessMessages {
@@ -336,16 +339,16 @@ const CREDENTIALS: CredentialMessages = CredentialMessages {
     add: text!("Add", "添加"),
     remove: text!("Remove", "移除"),
     actions: text!("Actions", "操作"),
-    no_key: [
-        text!("Passwords can't be stored yet.", "目前无法保存密码。"),
-        text!(
+    no_key: Explained {
+        title: text!("Passwords can't be stored yet.", "目前无法保存密码。"),
+        detail: text!(
             "Menagerie has no key to encrypt them. Create one with this command, and set \
              encryption_key_file to that file in its configuration. The super-user works without \
              it.",
             "Menagerie 没有用于加密的密钥。请用以下命令生成密钥，并在配置中将 encryption_key_file \
              指向该文件。超级用户不受影响。"
         ),
-    ],
+    },
 };
 
 const PROFILE: ProfileMessages = ProfileMessages {

@@ -7,7 +7,7 @@ use menagerie_model::{
 
 use super::ensemble::client_problem;
 use super::list;
-use crate::{alerts::AlertMessages, number::thousands};
+use crate::{Explained, alerts::AlertMessages, number::thousands};
 
 pub const ALERTS: AlertMessages = AlertMessages {
     title: text!("Alerts", "告警"),
@@ -17,25 +17,28 @@ pub const ALERTS: AlertMessages = AlertMessages {
     rules: text!("Rules", "规则"),
     receivers: text!("Receivers", "接收方"),
     show_all: text!("Show all", "显示全部"),
-    disabled: [
-        text!("Alerts are turned off.", "告警已关闭。"),
-        text!("An administrator can set alerts.enabled.", "管理员可以设置 alerts.enabled。"),
-    ],
-    no_receivers: [
-        text!("Alerts are not sent anywhere.", "告警不会发送给任何人。"),
-        text!(
+    disabled: Explained {
+        title: text!("Alerts are turned off.", "告警已关闭。"),
+        detail: text!(
+            "An administrator can set alerts.enabled.",
+            "管理员可以设置 alerts.enabled。"
+        ),
+    },
+    no_receivers: Explained {
+        title: text!("Alerts are not sent anywhere.", "告警不会发送给任何人。"),
+        detail: text!(
             "An operator or administrator can add a receiver.",
             "运维人员或管理员可以添加接收方。"
         ),
-    ],
-    none: [
-        text!("No alerts are firing", "当前没有告警"),
-        text!("Planned operations raise none.", "按计划进行的操作不会触发告警。"),
-    ],
-    no_match: [
-        text!("Nothing matches", "没有符合条件的内容"),
-        text!("Clear the filters to see the rest.", "清除筛选即可查看其余内容。"),
-    ],
+    },
+    none: Explained {
+        title: text!("No alerts are firing", "当前没有告警"),
+        detail: text!("Planned operations raise none.", "按计划进行的操作不会触发告警。"),
+    },
+    no_match: Explained {
+        title: text!("Nothing matches", "没有符合条件的内容"),
+        detail: text!("Clear the filters to see the rest.", "清除筛选即可查看其余内容。"),
+    },
     search: text!("Filter by name", "按名称筛选"),
     clear_filters: text!("Clear filters", "清除筛选"),
     facets: [text!("Severity", "级别"), text!("State", "状态"), text!("Rule", "规则")],

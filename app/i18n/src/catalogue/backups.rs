@@ -5,7 +5,10 @@ pub(super) mod stored;
 use menagerie_model::backups::{BackupBlocker, BackupState, Restore};
 
 use super::{count, znodes::ZNODES};
-use crate::backups::{BackupMessages, RestoreOutcome, format_period};
+use crate::{
+    Explained,
+    backups::{BackupMessages, RestoreOutcome, format_period},
+};
 
 pub const BACKUPS: BackupMessages = BackupMessages {
     title: text!("Backups", "备份"),
@@ -101,13 +104,16 @@ pub const BACKUPS: BackupMessages = BackupMessages {
         "This backup has no sequence counters, so numbers of sequential znodes may be used twice.",
         "此备份没有顺序计数器，顺序节点的编号可能被重复使用。"
     ),
-    bookkeeper_warning: [
-        text!("This backup holds BookKeeper's metadata.", "此备份包含 BookKeeper 的元数据。"),
-        text!(
+    bookkeeper_warning: Explained {
+        title: text!(
+            "This backup holds BookKeeper's metadata.",
+            "此备份包含 BookKeeper 的元数据。"
+        ),
+        detail: text!(
             "Bookies that switch to it delete all ledgers that are newer than the backup.",
             "切换到它的 bookie 会删除所有比备份新的 ledger。"
         ),
-    ],
+    },
     substitute: text!("Substitute ACL", "替代 ACL"),
     substitute_hint: text!(
         "Only where digests are hidden: these entries replace them. One per line, e.g. \

@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 
 use super::{COMMA, count};
-use crate::moves::MoveMessages;
+use crate::{Explained, moves::MoveMessages};
 
 pub const MOVES: MoveMessages = MoveMessages {
     intro: text!(
@@ -126,19 +126,19 @@ pub const MOVES: MoveMessages = MoveMessages {
     },
 };
 
-fn method(method: MoveMethod) -> [String; 2] {
+fn method(method: MoveMethod) -> Explained<String> {
     let MoveMethod::Counters(reason) = method else {
-        return [
-            message!("The copy is exact.", "精确复制。"),
-            message!(
+        return Explained {
+            title: message!("The copy is exact.", "精确复制。"),
+            detail: message!(
                 "Menagerie backs up the source's files, and restores them on the target. Versions, \
                  times, containers, TTLs and quotas stay.",
                 "Menagerie 会备份源集群的文件并在目标集群上恢复。版本、时间、容器、TTL \
                  和配额都会保留。"
             ),
-        ];
+        };
     };
-    let headline = match reason {
+    let title = match reason {
         InexactReason::Chosen => {
             message!("The copy keeps counters, as chosen.", "按所选方式，带计数器复制。")
         }
@@ -164,50 +164,50 @@ fn method(method: MoveMethod) -> [String; 2] {
         "数据、ACL、序列号、配额以及 ClickHouse 和 Kafka 所依赖的版本会保留。\
          其他版本和时间会重新开始，容器和 TTL znode 会变为持久 znode。"
     );
-    [headline, detail]
+    Explained { title, detail }
 }
 
-fn fact(fact: &MoveFact) -> [String; 2] {
+fn fact(fact: &MoveFact) -> Explained<String> {
     match fact {
-        MoveFact::Heap { tree_mb: Some(tree), heap_mb: Some(heap) } => [
-            message!(
+        MoveFact::Heap { tree_mb: Some(tree), heap_mb: Some(heap) } => Explained {
+            title: message!(
                 "The tree takes about {tree} MiB of the target's heap of {heap} MiB.",
                 "这棵树约占目标集群 {heap} MiB 堆中的 {tree} MiB。"
             ),
-            message!(
+            detail: message!(
                 "It should take less than a third, and must take less than half.",
                 "应少于三分之一，且必须少于一半。"
             ),
-        ],
-        MoveFact::Heap { tree_mb, .. } => [
-            message!(
+        },
+        MoveFact::Heap { tree_mb, .. } => Explained {
+            title: message!(
                 "It is unknown whether the tree fits into the target's heap.",
                 "无法确定目标集群的堆能否容纳这棵树。"
             ),
-            unknown_size(*tree_mb),
-        ],
-        MoveFact::Volume { needed_mb: Some(needed), volume_mb: Some(volume) } => [
-            message!(
+            detail: unknown_size(*tree_mb),
+        },
+        MoveFact::Volume { needed_mb: Some(needed), volume_mb: Some(volume) } => Explained {
+            title: message!(
                 "Four snapshots take about {needed} MiB of the target's {volume} MiB.",
                 "四个快照约占目标集群 {volume} MiB 中的 {needed} MiB。"
             ),
-            message!("The transaction logs need space too.", "事务日志也需要空间。"),
-        ],
-        MoveFact::Volume { needed_mb, .. } => [
-            message!(
+            detail: message!("The transaction logs need space too.", "事务日志也需要空间。"),
+        },
+        MoveFact::Volume { needed_mb, .. } => Explained {
+            title: message!(
                 "It is unknown whether the tree fits on the target's volumes.",
                 "无法确定目标集群的卷能否容纳这棵树。"
             ),
-            unknown_size(*needed_mb),
-        ],
+            detail: unknown_size(*needed_mb),
+        },
         MoveFact::Counters { log_mb: Some(log), free_mb: Some(free) } => counter_logs(*log, *free),
-        MoveFact::Counters { log_mb, .. } => [
-            message!(
+        MoveFact::Counters { log_mb, .. } => Explained {
+            title: message!(
                 "It is unknown whether the logs of the sequence counters fit on the target's \
                  volumes.",
                 "无法确定目标集群的卷能否容纳序列计数器产生的日志。"
             ),
-            match log_mb {
+            detail: match log_mb {
                 None => message!(
                     "The source's tree couldn't be read in time. The rehearsal checks this before \
                      it writes.",
@@ -215,33 +215,33 @@ fn fact(fact: &MoveFact) -> [String; 2] {
                 ),
                 Some(_) => unknown_size(*log_mb),
             },
-        ],
-        MoveFact::FewerVoters { source, target } => [
-            message!(
+        },
+        MoveFact::FewerVoters { source, target } => Explained {
+            title: message!(
                 "The target has fewer voters: {target}, against {source}.",
                 "目标集群的投票成员更少：{target} 个，源集群为 {source} 个。"
             ),
-            message!("It may survive fewer failures.", "它能承受的故障可能更少。"),
-        ],
-        MoveFact::OlderVersion { source, target } => [
-            message!(
+            detail: message!("It may survive fewer failures.", "它能承受的故障可能更少。"),
+        },
+        MoveFact::OlderVersion { source, target } => Explained {
+            title: message!(
                 "The target runs {target}, which is older than {source}.",
                 "目标集群运行 {target}，比 {source} 更旧。"
             ),
-            message!("It may lack what your clients use.", "它可能缺少客户端所用的功能。"),
-        ],
-        MoveFact::SettingDiffers { key, source, target } => [
-            message!(
+            detail: message!("It may lack what your clients use.", "它可能缺少客户端所用的功能。"),
+        },
+        MoveFact::SettingDiffers { key, source, target } => Explained {
+            title: message!(
                 "{key} is {target} on the target, and {source} on the source.",
                 "{key} 在目标集群为 {target}，在源集群为 {source}。"
             ),
-            message!(
+            detail: message!(
                 "You can change it in the target's settings.",
                 "你可以在目标集群的设置中修改。"
             ),
-        ],
-        MoveFact::EqualSettings { count } => [
-            match count {
+        },
+        MoveFact::EqualSettings { count } => Explained {
+            title: match count {
                 0 => message!("No settings could be compared.", "无法比较任何设置。"),
                 count => message!(
                     "Both ensembles report {}.",
@@ -249,27 +249,27 @@ fn fact(fact: &MoveFact) -> [String; 2] {
                     count!(*count, ["equal setting", "equal settings"], ["项相同的设置"])
                 ),
             },
-            message!(
+            detail: message!(
                 "Compare TLS, SASL users and jute.maxbuffer yourself.",
                 "请自行比较 TLS、SASL 用户和 jute.maxbuffer。"
             ),
-        ],
+        },
     }
 }
 
-fn counter_logs(log: u64, free: u64) -> [String; 2] {
-    [
-        message!(
+fn counter_logs(log: u64, free: u64) -> Explained<String> {
+    Explained {
+        title: message!(
             "The sequence counters write about {log} MiB of logs, and the target has {free} MiB \
              beside its snapshots.",
             "序列计数器约产生 {log} MiB 日志，目标集群除快照外有 {free} MiB。"
         ),
-        message!(
+        detail: message!(
             "Each step of a counter is logged. If that doesn't fit, expand the volumes or make an \
              exact copy.",
             "计数器的每一步都会写入日志。如果容纳不下，请扩容卷或改用精确复制。"
         ),
-    ]
+    }
 }
 
 fn list_paths(znodes: &ListedPaths) -> String {
@@ -292,35 +292,38 @@ fn unknown_size(source_mb: Option<u64>) -> String {
     }
 }
 
-fn stage(stage: MoveStage, target: &str) -> [String; 2] {
+fn stage(stage: MoveStage, target: &str) -> Explained<String> {
     match stage {
-        MoveStage::Rehearsing => [
-            message!("Rehearsing the copy to {target}.", "正在演练复制到 {target}。"),
-            message!("Your clients can keep running.", "客户端可以继续运行。"),
-        ],
-        MoveStage::Waiting => [
-            message!("The move to {target} waits for you.", "迁移到 {target} 正在等待你的操作。"),
-            message!("It can wait as long as you like.", "它可以一直等待。"),
-        ],
-        MoveStage::Copying => [
-            message!("Copying to {target}.", "正在复制到 {target}。"),
-            message!("Keep the writers stopped.", "请保持写入方停止。"),
-        ],
-        MoveStage::Switching => [
-            message!("{target} has the znodes.", "{target} 已有这些 znode。"),
-            message!("Switch the clients now.", "现在请切换客户端。"),
-        ],
-        MoveStage::Done => [
-            message!("The znodes were moved to {target}.", "znode 已迁移到 {target}。"),
-            message!(
+        MoveStage::Rehearsing => Explained {
+            title: message!("Rehearsing the copy to {target}.", "正在演练复制到 {target}。"),
+            detail: message!("Your clients can keep running.", "客户端可以继续运行。"),
+        },
+        MoveStage::Waiting => Explained {
+            title: message!(
+                "The move to {target} waits for you.",
+                "迁移到 {target} 正在等待你的操作。"
+            ),
+            detail: message!("It can wait as long as you like.", "它可以一直等待。"),
+        },
+        MoveStage::Copying => Explained {
+            title: message!("Copying to {target}.", "正在复制到 {target}。"),
+            detail: message!("Keep the writers stopped.", "请保持写入方停止。"),
+        },
+        MoveStage::Switching => Explained {
+            title: message!("{target} has the znodes.", "{target} 已有这些 znode。"),
+            detail: message!("Switch the clients now.", "现在请切换客户端。"),
+        },
+        MoveStage::Done => Explained {
+            title: message!("The znodes were moved to {target}.", "znode 已迁移到 {target}。"),
+            detail: message!(
                 "Remove this ensemble once you no longer need the way back.",
                 "不再需要回退时，请移除此集群。"
             ),
-        ],
-        MoveStage::Cancelled => [
-            message!("The move to {target} was cancelled.", "迁移到 {target} 已取消。"),
-            message!("The target keeps what was copied.", "目标集群会保留已复制的内容。"),
-        ],
+        },
+        MoveStage::Cancelled => Explained {
+            title: message!("The move to {target} was cancelled.", "迁移到 {target} 已取消。"),
+            detail: message!("The target keeps what was copied.", "目标集群会保留已复制的内容。"),
+        },
     }
 }
 
@@ -463,7 +466,10 @@ pub fn blocker(blocker: &MoveBlocker) -> (String, String) {
                 "请比较两边的数据、ACL 和版本。在源集群上修改后重新演练，或改用精确复制。"
             ),
         ),
-        MoveBlocker::CountersTooHigh { log_mb, free_mb } => counter_logs(*log_mb, *free_mb).into(),
+        MoveBlocker::CountersTooHigh { log_mb, free_mb } => {
+            let Explained { title, detail } = counter_logs(*log_mb, *free_mb);
+            (title, detail)
+        }
         MoveBlocker::TargetInUse => (
             message!(
                 "The target has clients, or not every member can list them.",

@@ -11,28 +11,28 @@ use menagerie_model::{
 use menagerie_view::requests::{page::RequestView, permissions::RequestAction};
 
 use super::{PAGES, count, shell::SHELL, with_note};
-use crate::requests::RequestMessages;
+use crate::{Explained, requests::RequestMessages};
 
 pub const REQUEST: RequestMessages = RequestMessages {
     title: text!("Requests", "申请"),
     kinds: text!("Kind of change", "变更类型"),
-    no_changes: [
-        text!("No changes yet", "还没有变更"),
-        text!(
+    no_changes: Explained {
+        title: text!("No changes yet", "还没有变更"),
+        detail: text!(
             "Restarts, scaling and other actions on an ensemble appear here.",
             "对集群的重启、扩缩容等操作会显示在这里。"
         ),
-    ],
+    },
     other_changes: text!("Other changes", "其他变更"),
     whole_inbox: text!("Show all waiting requests", "查看全部待处理的申请"),
     change_count: |n| count!(n, ["change", "changes"], ["项变更"]),
     filter: text!("Filter requests", "筛选申请"),
     request_role: text!("Request a role", "申请角色"),
     clear_filter: text!("Clear the filter", "清除筛选"),
-    no_match: [
-        text!("No requests match", "没有符合条件的申请"),
-        text!("Clear the filter to see the others.", "清除筛选即可查看其他申请。"),
-    ],
+    no_match: Explained {
+        title: text!("No requests match", "没有符合条件的申请"),
+        detail: text!("Clear the filter to see the others.", "清除筛选即可查看其他申请。"),
+    },
     newest: text!("Back to the newest", "返回最新记录"),
     status: text!("State", "状态"),
     change: text!("Change", "变更"),
@@ -65,13 +65,13 @@ pub const REQUEST: RequestMessages = RequestMessages {
     decide: text!("Decision", "处理"),
     comment: text!("Comment", "意见"),
     policy: text!("Policy", "策略"),
-    needs_approval: [
-        text!("Needs approval.", "需要审批。"),
-        text!(
+    needs_approval: Explained {
+        title: text!("Needs approval.", "需要审批。"),
+        detail: text!(
             "Nothing changes until another person approves your request.",
             "在另一个人批准你的申请之前，不会有任何变更。"
         ),
-    ],
+    },
     submit: text!("Request approval", "提交审批"),
     schedule: text!("Start at a set time", "定时开始"),
     start_at: text!("Date and time", "日期和时间"),
@@ -94,16 +94,24 @@ pub const REQUEST: RequestMessages = RequestMessages {
         RequestView::All => text!("All", "全部"),
     },
     empty: |view| match view {
-        RequestView::Inbox => [
-            text!("Your inbox is empty", "没有待你审批的申请"),
-            text!(
+        RequestView::Inbox => Explained {
+            title: text!("Your inbox is empty", "没有待你审批的申请"),
+            detail: text!(
                 "Requests that you can approve appear in this list.",
                 "你可以批准的申请会显示在此列表中。"
             ),
-        ],
-        RequestView::Open => [text!("No open requests", "没有未结束的申请"), ORIGIN],
-        RequestView::Mine => [text!("You have no requests", "你还没有提交过申请"), ORIGIN],
-        RequestView::All => [text!("No requests yet", "还没有申请"), ORIGIN],
+        },
+        RequestView::Open => Explained {
+            title: text!("No open requests", "没有未结束的申请"),
+            detail: ORIGIN,
+        },
+        RequestView::Mine => Explained {
+            title: text!("You have no requests", "你还没有提交过申请"),
+            detail: ORIGIN,
+        },
+        RequestView::All => {
+            Explained { title: text!("No requests yet", "还没有申请"), detail: ORIGIN }
+        }
     },
     count: |n| count!(n, ["request", "requests"], ["个申请"]),
     subject,
@@ -133,20 +141,20 @@ pub const REQUEST: RequestMessages = RequestMessages {
         StartTime::NextWindow => message!("In the next maintenance window", "下一个维护窗口"),
     },
     waits: |opening| match opening {
-        Some(at) => [
-            message!("Waits until {}.", "将等待至 {}。", at.format_utc()),
-            message!(
+        Some(at) => Explained {
+            title: message!("Waits until {}.", "将等待至 {}。", at.format_utc()),
+            detail: message!(
                 "Confirming schedules the change. You can withdraw it until it starts.",
                 "确认后变更将排期，开始之前可以撤回。"
             ),
-        ],
-        None => [
-            NO_OPENING.into(),
-            message!(
+        },
+        None => Explained {
+            title: NO_OPENING.into(),
+            detail: message!(
                 "Ask the policy's contact, or use the emergency override.",
                 "请联系策略的联系人，或使用紧急放行。"
             ),
-        ],
+        },
     },
     action: |action| match action {
         RequestAction::Approve => text!("Approve", "批准"),

@@ -6,7 +6,10 @@ use super::{
     SPACE, access::ACCESS, clusters::no_access::no_access, fleet::objects::OBJECTS, permissions,
     time::TIME,
 };
-use crate::shell::{ClusterStatus, ShellMessages, Unavailable, is_current};
+use crate::{
+    Explained,
+    shell::{ClusterStatus, ShellMessages, Unavailable, is_current},
+};
 
 pub const SHELL: ShellMessages = ShellMessages {
     product: text!("Menagerie", "Menagerie"),
@@ -39,28 +42,28 @@ pub const SHELL: ShellMessages = ShellMessages {
     },
     checklist: text!("Finish the setup", "完成初始设置"),
     setup_step: |step| match step {
-        SetupStep::Cluster => [
-            text!("Connect a cluster", "接入 Kubernetes 集群"),
-            text!(
+        SetupStep::Cluster => Explained {
+            title: text!("Connect a cluster", "接入 Kubernetes 集群"),
+            detail: text!(
                 "Menagerie finds the ensembles that run there.",
                 "Menagerie 会找到其中运行的集群。"
             ),
-        ],
-        SetupStep::Ensemble => [
-            text!("Create or adopt an ensemble", "创建或接管集群"),
-            text!("Existing ones appear in the fleet.", "已有的集群会显示在集群总览中。"),
-        ],
-        SetupStep::Backups => [
-            text!("Turn on backups", "开启备份"),
-            text!("They need a folder or a bucket.", "备份需要一个目录或存储桶。"),
-        ],
-        SetupStep::Receiver => [
-            text!("Add a receiver", "添加接收方"),
-            text!(
+        },
+        SetupStep::Ensemble => Explained {
+            title: text!("Create or adopt an ensemble", "创建或接管集群"),
+            detail: text!("Existing ones appear in the fleet.", "已有的集群会显示在集群总览中。"),
+        },
+        SetupStep::Backups => Explained {
+            title: text!("Turn on backups", "开启备份"),
+            detail: text!("They need a folder or a bucket.", "备份需要一个目录或存储桶。"),
+        },
+        SetupStep::Receiver => Explained {
+            title: text!("Add a receiver", "添加接收方"),
+            detail: text!(
                 "Without one, alerts show only in the console.",
                 "没有接收方时，告警只显示在控制台中。"
             ),
-        ],
+        },
     },
     step_done: text!("(done)", "（已完成）"),
     packages: text!("Packages", "软件包"),

@@ -11,7 +11,7 @@ use super::{
     count,
     znodes::bytes,
 };
-use crate::tenants::TenantMessages;
+use crate::{Explained, tenants::TenantMessages};
 
 pub const TENANTS: TenantMessages = TenantMessages {
     own_ensemble: text!("Own ensemble", "独立集群"),
@@ -21,13 +21,13 @@ pub const TENANTS: TenantMessages = TenantMessages {
          no servers.",
         "租户是一个拥有独立用户和配额的 chroot 路径，几秒内即可就绪，无需自己的服务器。"
     ),
-    no_offer: [
-        text!("No ensemble is shared with your team", "没有与你的团队共享的集群"),
-        text!(
+    no_offer: Explained {
+        title: text!("No ensemble is shared with your team", "没有与你的团队共享的集群"),
+        detail: text!(
             "An administrator of an ensemble shares it under Settings → Tenants on its page.",
             "集群管理员可在该集群页面的“设置 → 租户”中共享它。"
         ),
-    ],
+    },
     field,
     namespace: text!("Namespace", "命名空间"),
     namespace_hint: text!(
@@ -71,14 +71,14 @@ pub const TENANTS: TenantMessages = TenantMessages {
     quota,
     isolation: text!("Isolation", "隔离程度"),
     isolation_fact,
-    not_isolated: [
-        text!("The members don't keep tenants apart yet.", "成员尚未隔离各租户。"),
-        text!(
+    not_isolated: Explained {
+        title: text!("The members don't keep tenants apart yet.", "成员尚未隔离各租户。"),
+        detail: text!(
             "A refill enforces quotas, requires SASL and closes the root. It restarts the members, \
              one at a time.",
             "补充账号时会强制执行配额、要求 SASL 并关闭根节点，期间会逐个重启成员。"
         ),
-    ],
+    },
     still_connected: text!("Still connected", "仍然连接的客户端"),
     resize: text!("Quota", "配额"),
     review_quota: text!("Review the new quota", "预览新配额"),
@@ -165,7 +165,7 @@ pub const TENANTS: TenantMessages = TenantMessages {
                  这些账号目前仍可登录。"
             ),
         };
-        [title, detail]
+        Explained { title, detail }
     },
     refill: text!("Review the refill", "预览补充"),
     tenants: text!("Tenants on this ensemble", "此集群上的租户"),
@@ -256,71 +256,76 @@ fn quota(quota: TenantQuota) -> String {
     message!("{} and {}", "{}，{}", count::znodes(quota.znodes), bytes(quota.bytes))
 }
 
-fn isolation_fact(fact: &IsolationFact) -> [String; 2] {
+fn isolation_fact(fact: &IsolationFact) -> Explained<String> {
     let unanswered = || message!("A member didn't report its settings.", "有成员未报告其配置。");
     match fact {
-        IsolationFact::Acls(Some(true)) => [
-            message!("Every member checks ACLs.", "每个成员都会检查 ACL。"),
-            message!(
+        IsolationFact::Acls(Some(true)) => Explained {
+            title: message!("Every member checks ACLs.", "每个成员都会检查 ACL。"),
+            detail: message!(
                 "Znodes don't inherit them, so clients must protect each one that they create.",
                 "znode 不会继承 ACL，因此客户端必须为其创建的每个 znode 设置保护。"
             ),
-        ],
-        IsolationFact::Acls(Some(false)) => [
-            message!("skipACL is on.", "已启用 skipACL。"),
-            message!(
+        },
+        IsolationFact::Acls(Some(false)) => Explained {
+            title: message!("skipACL is on.", "已启用 skipACL。"),
+            detail: message!(
                 "Every client can read and change every tenant's znodes and quota.",
                 "任何客户端都能读取和修改所有租户的 znode 与配额。"
             ),
-        ],
-        IsolationFact::WeakRelease { version } => [acls_dont_hold(version), FIXED_RELEASES.into()],
-        IsolationFact::Acls(None) => [
-            message!("It is unknown whether ACLs are checked.", "无法确定是否检查 ACL。"),
-            unanswered(),
-        ],
-        IsolationFact::Quotas(Some(true)) => [
-            message!("Every member enforces quotas.", "每个成员都会强制执行配额。"),
-            message!(
+        },
+        IsolationFact::WeakRelease { version } => {
+            Explained { title: acls_dont_hold(version), detail: FIXED_RELEASES.into() }
+        }
+        IsolationFact::Acls(None) => Explained {
+            title: message!("It is unknown whether ACLs are checked.", "无法确定是否检查 ACL。"),
+            detail: unanswered(),
+        },
+        IsolationFact::Quotas(Some(true)) => Explained {
+            title: message!("Every member enforces quotas.", "每个成员都会强制执行配额。"),
+            detail: message!(
                 "A tenant that has reached its quota can add nothing. ZooKeeper lets one \
                  transaction, or writes in parallel, overshoot it.",
                 "租户达到配额后无法再添加数据。ZooKeeper 允许单个事务或并发写入超出配额。"
             ),
-        ],
-        IsolationFact::Quotas(Some(false)) => [
-            message!("Quotas aren't enforced.", "配额未被强制执行。"),
-            message!(
+        },
+        IsolationFact::Quotas(Some(false)) => Explained {
+            title: message!("Quotas aren't enforced.", "配额未被强制执行。"),
+            detail: message!(
                 "One tenant can fill the heap of all. The restart that adds spare logins enforces \
                  them.",
                 "一个租户就可能占满所有租户共用的堆内存。添加备用账号时的那轮重启会强制执行配额。"
             ),
-        ],
-        IsolationFact::Quotas(None) => [
-            message!("It is unknown whether quotas are enforced.", "无法确定配额是否被强制执行。"),
-            unanswered(),
-        ],
-        IsolationFact::AncestorsClosed => [
-            message!(
+        },
+        IsolationFact::Quotas(None) => Explained {
+            title: message!(
+                "It is unknown whether quotas are enforced.",
+                "无法确定配额是否被强制执行。"
+            ),
+            detail: unanswered(),
+        },
+        IsolationFact::AncestorsClosed => Explained {
+            title: message!(
                 "The znodes above the chroot are closed to writes.",
                 "chroot 路径的各级父节点禁止写入。"
             ),
-            message!(
+            detail: message!(
                 "Only the super-user can add or delete children there.",
                 "只有超级用户才能在其中添加或删除子节点。"
             ),
-        ],
-        IsolationFact::AncestorRestricted { path } => [
-            message!(
+        },
+        IsolationFact::AncestorRestricted { path } => Explained {
+            title: message!(
                 "Some clients may write to {}.",
                 "部分客户端可以写入 {}。",
                 escape_invisible(path.as_str())
             ),
-            message!(
+            detail: message!(
                 "Its ACL names them. They may be able to create znodes outside every quota, or \
                  replace an empty chroot.",
                 "其 ACL 列出了这些客户端。它们可能可以创建不受任何配额限制的 znode，或替换空的 \
                  chroot 路径。"
             ),
-        ],
+        },
         IsolationFact::AncestorOpen { path, is_parent } => {
             let detail = match is_parent {
                 true => message!(
@@ -336,41 +341,44 @@ fn isolation_fact(fact: &IsolationFact) -> [String; 2] {
                     )
                 }
             };
-            [
-                message!(
+            Explained {
+                title: message!(
                     "Every client may write to {}.",
                     "任何客户端都可以写入 {}。",
                     escape_invisible(path.as_str())
                 ),
                 detail,
-            ]
+            }
         }
-        IsolationFact::QuotaTree { is_open: true } => [
-            message!(
+        IsolationFact::QuotaTree { is_open: true } => Explained {
+            title: message!(
                 "Every client may write to /zookeeper/quota.",
                 "任何客户端都可以写入 /zookeeper/quota。"
             ),
-            message!(
+            detail: message!(
                 "A client can put a quota on other paths. Only the super-user can change a \
                  tenant's.",
                 "客户端可以为其他路径设置配额，但只有超级用户能修改租户的配额。"
             ),
-        ],
-        IsolationFact::QuotaTree { is_open: false } => [
-            message!("/zookeeper/quota is closed to writes.", "/zookeeper/quota 禁止写入。"),
-            message!(
+        },
+        IsolationFact::QuotaTree { is_open: false } => Explained {
+            title: message!("/zookeeper/quota is closed to writes.", "/zookeeper/quota 禁止写入。"),
+            detail: message!(
                 "Only the super-user can change a tenant's quota.",
                 "只有超级用户能修改租户的配额。"
             ),
-        ],
-        IsolationFact::SharedResources => [
-            message!("Tenants share the heap and the throughput.", "各租户共用堆内存和吞吐量。"),
-            message!(
+        },
+        IsolationFact::SharedResources => Explained {
+            title: message!(
+                "Tenants share the heap and the throughput.",
+                "各租户共用堆内存和吞吐量。"
+            ),
+            detail: message!(
                 "No quota limits requests, sessions or watches, so one tenant can slow down or \
                  stop all.",
                 "请求、会话和 watch 不受配额限制，因此一个租户可能拖慢甚至拖垮所有租户。"
             ),
-        ],
+        },
     }
 }
 

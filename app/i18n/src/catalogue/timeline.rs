@@ -4,7 +4,7 @@ use menagerie_model::{
 };
 
 use crate::{
-    Messages,
+    Explained, Messages,
     timeline::{TimelineMessages, quantity},
 };
 
@@ -33,17 +33,17 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
     zone: text!("Time zone", "时区"),
     set_zone: text!("Set time zone", "设置时区"),
     browser_zone: |zone| message!("{zone} (this browser)", "{zone}（本浏览器）"),
-    invalid_range: [
-        text!("The time range is invalid.", "时间范围无效。"),
-        text!("The last hour is shown instead.", "已改为显示最近一小时。"),
-    ],
-    invalid_zone: [
-        text!("The time zone is unknown.", "时区未知。"),
-        text!(
+    invalid_range: Explained {
+        title: text!("The time range is invalid.", "时间范围无效。"),
+        detail: text!("The last hour is shown instead.", "已改为显示最近一小时。"),
+    },
+    invalid_zone: Explained {
+        title: text!("The time zone is unknown.", "时区未知。"),
+        detail: text!(
             "Times are in UTC. Use a name such as Europe/Berlin.",
             "时间以 UTC 显示，请使用 Asia/Shanghai 这样的名称。"
         ),
-    ],
+    },
     time: |zone| message!("Time ({zone})", "时间（{zone}）"),
     submit: text!("Show", "查看"),
     now: text!("Back to now", "回到现在"),

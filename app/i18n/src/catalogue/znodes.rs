@@ -9,6 +9,7 @@ use menagerie_view::znodes::{DisplayMode, explorer::ChildColumn, page::QueueKind
 
 use super::{count, list};
 use crate::{
+    Explained,
     number::{self, thousands},
     znodes::{ZnodeMessages, was_changed},
 };
@@ -129,14 +130,14 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
         "Can't be read without READ or ADMIN permission.",
         "无法读取：没有 READ 或 ADMIN 权限。"
     ),
-    acl_skipped: [
-        text!("Not enforced.", "未生效。"),
-        text!(
+    acl_skipped: Explained {
+        title: text!("Not enforced.", "未生效。"),
+        detail: text!(
             "This ensemble skips ACL checks (skipACL=yes): every client can read, change and \
              delete this znode.",
             "此集群不检查 ACL（skipACL=yes）：任何客户端都可以读取、修改和删除此 znode。"
         ),
-    ],
+    },
     identity: text!("Who", "谁"),
     permissions: [
         ("R", text!("read", "读")),
@@ -162,13 +163,13 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     filter: text!("Filter by prefix", "按前缀筛选"),
     sorted: text!("Sorted", "排序于"),
     sort_again: text!("Sort again", "重新排序"),
-    unsorted: [
-        text!("Sorted by name instead.", "已改为按名称排序。"),
-        text!(
+    unsorted: Explained {
+        title: text!("Sorted by name instead.", "已改为按名称排序。"),
+        detail: text!(
             "Reading all children took too long. Filter by a prefix to sort fewer.",
             "读取全部子节点耗时过长。请先按前缀筛选，再排序。"
         ),
-    ],
+    },
     unlisted: text!(
         "Too many to list, or hidden by the ACL.",
         "子节点过多或被 ACL 隐藏，无法列出。"

@@ -2,6 +2,8 @@
 
 use menagerie_view::ensemble::status_link::Availability;
 
+use crate::Explained;
+
 pub struct StatusMessages {
     pub title: &'static str,
     pub links: &'static str,
@@ -20,6 +22,6 @@ pub struct StatusMessages {
     pub no_outage: &'static str,
     pub down_for: fn(&str) -> String,
     pub as_of: fn(&str) -> String,
-    pub link_expired: [&'static str; 2],
-    pub unavailable: [&'static str; 2],
+    pub link_expired: Explained,
+    pub unavailable: Explained,
 }

@@ -2,10 +2,12 @@
 
 use menagerie_model::self_service::policy::PolicyField;
 
+use crate::Explained;
+
 pub struct PolicyEditorMessages {
     pub title: &'static str,
     pub intro: &'static str,
-    pub empty: [&'static str; 2],
+    pub empty: Explained,
     pub add: &'static str,
     pub edit: &'static str,
     pub restrictions: &'static str,
@@ -13,7 +15,7 @@ pub struct PolicyEditorMessages {
     pub first_page: &'static str,
     pub policy_of: fn(&str) -> String,
     pub unreadable: &'static str,
-    pub no_policy: [&'static str; 2],
+    pub no_policy: Explained,
     pub also_applies: &'static str,
     pub unrestricted: &'static str,
     pub read_only: &'static str,
@@ -23,10 +25,10 @@ pub struct PolicyEditorMessages {
     pub team: &'static str,
     pub sizes: &'static str,
     pub data: &'static str,
-    pub ceilings: [&'static str; 2],
-    pub rules: [&'static str; 2],
-    pub times: [&'static str; 2],
-    pub pods: [&'static str; 2],
+    pub ceilings: Explained,
+    pub rules: Explained,
+    pub times: Explained,
+    pub pods: Explained,
     pub scope_hint: &'static str,
     pub hint: fn(PolicyField) -> Option<&'static str>,
     pub review: &'static str,
@@ -36,7 +38,7 @@ pub struct PolicyEditorMessages {
     pub overruled: fn(&str) -> String,
     pub unlisted_version: &'static str,
     pub unchanged: &'static str,
-    pub conflict: [&'static str; 2],
+    pub conflict: Explained,
     pub reason_hint: &'static str,
     pub save: &'static str,
     pub back: &'static str,

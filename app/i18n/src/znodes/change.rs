@@ -8,6 +8,8 @@ use menagerie_view::znodes::change::{
     action::ZnodeAction, form::InputFormat, summary::SubtreeSummary,
 };
 
+use crate::Explained;
+
 pub struct ZnodeChangeMessages {
     /// The text of the link to an action's page.
     pub open: fn(ZnodeAction) -> &'static str,
@@ -56,17 +58,17 @@ pub struct ZnodeChangeMessages {
     /// znodes.
     pub recursive: fn(ZnodeAction, u64) -> String,
     pub skips_ephemeral: fn(u64) -> String,
-    pub owner_warning: fn(ZnodeOwner) -> [&'static str; 2],
+    pub owner_warning: fn(ZnodeOwner) -> Explained,
     /// Takes the number of ephemeral znodes in the subtree.
-    pub ephemeral_warning: fn(u64) -> [String; 2],
+    pub ephemeral_warning: fn(u64) -> Explained<String>,
     pub confirm_name: fn(&str) -> String,
     pub undoable: &'static str,
-    pub no_undo: fn(NoUndo) -> [&'static str; 2],
+    pub no_undo: fn(NoUndo) -> Explained,
     /// Warns that sequence counters restart. Takes the first affected parents and the number of
     /// further ones.
-    pub counters_reset: fn(&str, u64) -> [String; 2],
+    pub counters_reset: fn(&str, u64) -> Explained<String>,
     /// Reports a concurrent write. Takes the znode's new version.
-    pub conflict: fn(i32) -> [String; 2],
+    pub conflict: fn(i32) -> Explained<String>,
     pub their_change: &'static str,
     pub your_change: &'static str,
     pub base_unknown: &'static str,
@@ -103,12 +105,12 @@ pub struct ZnodeChangeMessages {
     pub your_edit: &'static str,
     pub unchanged: &'static str,
     pub overwrite: &'static str,
-    pub deleted_meanwhile: [&'static str; 2],
+    pub deleted_meanwhile: Explained,
     pub stale_advice: &'static str,
     pub current_values: &'static str,
     pub accept_stale: &'static str,
     pub sign_in_advice: &'static str,
-    pub no_reply: [&'static str; 2],
+    pub no_reply: Explained,
     pub requested: fn(u64) -> String,
     pub dismiss: &'static str,
     /// Reports a change, or an undo if the action is `None`. Takes the resulting path.

@@ -2,6 +2,7 @@
 //! stored password is never shown.
 
 use leptos::{either::Either, prelude::*};
+use menagerie_i18n::Explained;
 use menagerie_model::{
     IntoEnumIterator,
     access::{Credential, Scheme, Verb},
@@ -77,7 +78,7 @@ fn Body(page: CredentialsPage) -> impl IntoView {
             </div>
         })
     };
-    let [title, detail] = page_text.no_key;
+    let Explained { title, detail } = page_text.no_key;
     let no_key = (!page.can_store_passwords).then(|| {
         view! {
             <div class="body stack tight">

@@ -1,6 +1,7 @@
 //! The sign-in page, a plain form. An error comes back in the URL, but the password never does.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
 
@@ -109,7 +110,7 @@ pub fn Login() -> impl IntoView {
 
 fn new_password_step(error: FormError) -> AnyView {
     let text = &messages().login;
-    let [title, detail] = text.choose_password;
+    let Explained { title, detail } = text.choose_password;
     let form = password_form(Some((error.name.clone(), error.next.clone())));
     erased(view! {
         <PageTitle text=title />

@@ -2,6 +2,7 @@
 //! be sent.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{IntoEnumIterator, alerts::Rule};
 use menagerie_routes as routes;
 use menagerie_view::alerts::{forms::ThresholdForm, page::AlertsFrame};
@@ -71,8 +72,10 @@ pub(super) fn delivery_warning(frame: &AlertsFrame, links_to_receivers: bool) ->
             }
         })
     };
-    note.map(|[title, detail]| view! { <Note shape=Shape::Stopped title detail action /> })
-        .into_any()
+    note.map(
+        |Explained { title, detail }| view! { <Note shape=Shape::Stopped title detail action /> },
+    )
+    .into_any()
 }
 
 /// Returns every rule as a choice.

@@ -2,6 +2,7 @@
 //! and when was that proven.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::backups::mode::BackupMode;
 use menagerie_routes as routes;
 use menagerie_view::backups::{page::BackupsPage, protection::Protection, restore::RestoreChoice};
@@ -39,7 +40,7 @@ fn protection(page: &BackupsPage) -> AnyView {
         Protection::Incomplete | Protection::WithoutLogs | Protection::Off => Shape::Warn,
         Protection::Failing | Protection::Overdue => Shape::Down,
     };
-    let [answer, detail] = (text.protection)(protection);
+    let Explained { title: answer, detail } = (text.protection)(protection);
     let newest = page.newest_own_backup().map(|at| {
         view! { <p class="soft">{messages().backups.newest}" · "<Ago at now=page.read_at /></p> }
     });
@@ -144,8 +145,8 @@ fn last_proof(page: &BackupsPage) -> AnyView {
             <p class="soft">{text.proven}</p>
         }),
         None => erased(view! {
-            <p class="answer">{text.never_proven[0]}</p>
-            <p class="soft">{text.never_proven[1]}</p>
+            <p class="answer">{text.never_proven.title}</p>
+            <p class="soft">{text.never_proven.detail}</p>
         }),
     };
     let link = match page.exact.is_on {

@@ -27,8 +27,15 @@ const UNFOLDED_ROWS: usize = 5;
 pub fn exact_panels(page: &BackupsPage) -> AnyView {
     let text = &messages().exact_backups;
     let exact = &page.exact;
-    let permission =
-        exact.lacks_permission.then(|| view! { <Note shape=Shape::Warn title=text.lacks_permission[0] detail=text.lacks_permission[1] /> });
+    let permission = exact.lacks_permission.then(|| {
+        view! {
+            <Note
+                shape=Shape::Warn
+                title=text.lacks_permission.title
+                detail=text.lacks_permission.detail
+            />
+        }
+    });
     let mut rows: Vec<AnyView> =
         exact.backups.iter().map(|backup| backup_row(page, backup)).collect();
     let older = rows.split_off(rows.len().min(UNFOLDED_ROWS));

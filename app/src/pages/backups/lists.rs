@@ -161,8 +161,8 @@ fn gap_notes(restore: &Restore) -> AnyView {
         view! {
             <Note
                 shape=Shape::Warn
-                title=text.bookkeeper_warning[0]
-                detail=text.bookkeeper_warning[1]
+                title=text.bookkeeper_warning.title
+                detail=text.bookkeeper_warning.detail
             />
         }
     });

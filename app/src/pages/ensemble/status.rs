@@ -2,6 +2,7 @@
 //! rendered only on the server.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::error::AppError;
 use menagerie_view::ensemble::status_link::{Availability, StatusDay, StatusPage};
 
@@ -18,11 +19,12 @@ pub fn Status() -> impl IntoView {
     let body = match use_context::<Result<StatusPage, AppError>>() {
         Some(Ok(page)) => status_card(page).into_any(),
         other => {
-            let [title, detail] = if other.is_some_and(|error| error != Err(AppError::NoPage)) {
-                text.unavailable
-            } else {
-                text.link_expired
-            };
+            let Explained { title, detail } =
+                if other.is_some_and(|error| error != Err(AppError::NoPage)) {
+                    text.unavailable
+                } else {
+                    text.link_expired
+                };
             view! {
                 <ErrorPage title detail>
                     ""

@@ -1,6 +1,7 @@
 //! The four steps of an open move.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::moves::{Move, MoveControl, MoveStage, TimedCopy};
 use menagerie_routes as routes;
 use menagerie_view::moves::MoveStatus;
@@ -14,7 +15,8 @@ use crate::{
 
 pub fn render_stage(status: &MoveStatus) -> AnyView {
     let state = &status.state;
-    let [title, detail] = (messages().moves.stage)(state.stage, &state.target.to_string());
+    let Explained { title, detail } =
+        (messages().moves.stage)(state.stage, &state.target.to_string());
     let shape = match state.stage {
         MoveStage::Rehearsing | MoveStage::Copying | MoveStage::Waiting => Shape::Wait,
         MoveStage::Switching | MoveStage::Done => Shape::Ok,
@@ -66,7 +68,7 @@ pub fn render_steps(status: &MoveStatus) -> AnyView {
 fn render_rehearsal(status: &MoveStatus) -> AnyView {
     let text = &messages().moves;
     let state = &status.state;
-    let [method, detail] = (text.method)(state.method);
+    let Explained { title: method, detail } = (text.method)(state.method);
     erased(view! {
         <p class="soft">{method}{punctuation().space}{detail}</p>
         {state.rehearsal.map(|rehearsal| render_result(rehearsal, text.rehearsed))}

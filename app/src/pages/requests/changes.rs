@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{EnsembleName, Timestamp};
 use menagerie_routes as routes;
 use menagerie_view::requests::{
@@ -62,7 +63,7 @@ fn body(page: ChangesPage, ensemble: Option<&EnsembleName>, is_newest: bool) -> 
     let ChangesPage { waiting, has_more_waiting, others, next, now } = page;
     let count = (waiting.len() + others.len()) as u64;
     if count == 0 && next.is_none() && is_newest {
-        let [title, detail] = text.no_changes;
+        let Explained { title, detail } = text.no_changes;
         let link = match ensemble {
             Some(_) => help_step("ensembles/plans.md"),
             None => next_step(&routes::fleet(&Default::default()), messages().shell.to_fleet),

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{IntoEnumIterator, self_service::request_state::RequestState};
 use menagerie_routes as routes;
 use menagerie_view::requests::page::{RequestQuery, RequestView, RequestsPage};
@@ -53,7 +54,8 @@ fn body(page: RequestsPage, query: RequestQuery) -> impl IntoView {
         |before: String| routes::requests(&RequestQuery { before, ..query.clone() }).to_string();
     let list = if page.rows.is_empty() && page.next.is_none() {
         let is_filtered = !query.state.is_empty() || !query.scope.is_empty();
-        let [title, detail] = if is_filtered { text.no_match } else { (text.empty)(page.view) };
+        let Explained { title, detail } =
+            if is_filtered { text.no_match } else { (text.empty)(page.view) };
         erased(view! {
             <Empty icon=IconName::Check title detail>
                 {if is_filtered { clear_filters() } else { help_step("teams/requests.md") }}

@@ -7,6 +7,7 @@ mod onboarding;
 mod review;
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{Timestamp, self_service::policy::StoredPolicy};
 use menagerie_routes as routes;
 use menagerie_view::self_service::policy_form::{PoliciesPage, PoliciesQuery, page::PolicyList};
@@ -59,7 +60,7 @@ fn body(PoliciesPage { list, can_add, now }: PoliciesPage, is_first_page: bool) 
     let unreadable = titles
         .map(|title| view! { <Note shape=Shape::Warn title detail=text.unreadable /> })
         .collect_view();
-    let [title, detail] = text.empty;
+    let Explained { title, detail } = text.empty;
     let content = if is_first_page && list == PolicyList::default() {
         erased(view! {
             <Empty icon=IconName::Lock title detail>

@@ -1,6 +1,7 @@
 //! The form that asks for a tenant, and its review.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{form_field::Field as FieldName, tenants::TenantField};
 use menagerie_routes as routes;
 use menagerie_view::tenants::{NewTenantForm, NewTenantPage, Offer, format_bytes};
@@ -53,7 +54,7 @@ fn render_body(page: &NewTenantPage, form: &NewTenantForm) -> AnyView {
     let for_namespace =
         || page.offers.iter().find(|offer| offer.namespaces.contains(&form.namespace));
     let Some(offer) = chosen.or_else(for_namespace).or(page.offers.first()) else {
-        let [title, detail] = messages().tenants.no_offer;
+        let Explained { title, detail } = messages().tenants.no_offer;
         let help = next_step(&routes::help_page("teams/tenants.md"), messages().shell.help);
         return erased(view! {
             <section class="panel">

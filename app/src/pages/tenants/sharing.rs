@@ -1,6 +1,7 @@
 //! The terms on which an ensemble takes tenants, its spare logins, and those tenants.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{EnsembleName, actions::security::SecurityChange, tenants::TenantField};
 use menagerie_routes as routes;
 use menagerie_view::{
@@ -59,13 +60,14 @@ fn render_logins(page: &SharingPage) -> AnyView {
         .refill
         .as_ref()
         .map_or((0, 0), |refill| (refill.add_users.len(), refill.remove_users.len()));
-    let [title, detail] = (text.logins)(page.ready_logins.into(), missing as u64, stale as u64);
+    let Explained { title, detail } =
+        (text.logins)(page.ready_logins.into(), missing as u64, stale as u64);
     let Some(refill) = &page.refill else {
         return erased(view! { <Note shape=Shape::Ok title detail /> });
     };
     let isolates = refill.requires_sasl.is_some();
-    let [title, detail] =
-        if isolates { text.not_isolated.map(str::to_owned) } else { [title, detail] };
+    let Explained { title, detail } =
+        if isolates { text.not_isolated.into() } else { Explained { title, detail } };
     let shape =
         if page.ready_logins == 0 || stale > 0 || isolates { Shape::Warn } else { Shape::Ok };
     let href = review_link(&page.host, refill);

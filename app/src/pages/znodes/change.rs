@@ -6,6 +6,7 @@ pub(super) mod fields;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_params_map;
+use menagerie_i18n::Explained;
 use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
@@ -145,15 +146,15 @@ pub(crate) fn warnings(page: &ZnodeChangePage) -> AnyView {
     let text = &messages().znode_change;
     let owner_warning = page.owner.map(|owner| {
         let ephemerals = page.subtree.as_ref().map_or(0, |subtree| subtree.ephemeral);
-        let [title, detail] = if ephemerals > 0 {
+        let Explained { title, detail } = if ephemerals > 0 {
             (text.ephemeral_warning)(ephemerals)
         } else {
-            (text.owner_warning)(owner).map(str::to_owned)
+            (text.owner_warning)(owner).into()
         };
         view! { <Note shape=Shape::Warn title detail /> }
     });
     let no_undo = page.no_undo.map(|reason| {
-        let [title, detail] = (text.no_undo)(reason);
+        let Explained { title, detail } = (text.no_undo)(reason);
         view! { <Note shape=Shape::Warn title detail /> }
     });
     let subtree_refusal = page.subtree_refusal.as_deref().map(|error| {
@@ -208,7 +209,7 @@ fn is_forbidden(page: &ZnodeChangePage) -> bool {
 #[component]
 fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
     let text = &messages().znode_change;
-    let [heading, detail] = (text.conflict)(conflict.version);
+    let Explained { title: heading, detail } = (text.conflict)(conflict.version);
     let their_diff = if conflict.theirs.is_empty() {
         vec![DiffLine::Same(text.base_unknown.into())]
     } else {

@@ -1,6 +1,7 @@
 //! The sortable table of the selected znode's children. Its order, page and filter are in the URL.
 
 use leptos::{ev::SubmitEvent, html, prelude::*};
+use menagerie_i18n::Explained;
 use menagerie_model::{
     IntoEnumIterator, Timestamp,
     znodes::{ZnodePath, escape_invisible},
@@ -130,7 +131,7 @@ fn content(explorer: Explorer, parent: &ZnodePath, table: ChildTable, now: Times
     let previous =
         (offset > 0).then(|| page_link(offset.saturating_sub(TABLE_PAGE_SIZE), text.previous));
     let next = (end < total).then(|| page_link(end, text.next));
-    let [title, detail] = text.unsorted;
+    let Explained { title, detail } = text.unsorted;
     let warning = is_unsorted.then(|| {
         view! {
             <div class="body">

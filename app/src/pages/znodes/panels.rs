@@ -2,7 +2,7 @@
 //! changes.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_i18n::number::thousands;
+use menagerie_i18n::{Explained, number::thousands};
 use menagerie_model::{
     EnsembleName, Timestamp,
     audit::znode_change::ZnodeChangeRecord,
@@ -232,7 +232,7 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
 #[component]
 pub fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView {
     let text = &messages().znodes;
-    let [title, detail] = text.acl_skipped;
+    let Explained { title, detail } = text.acl_skipped;
     let warning = skipped.then(|| {
         view! {
             <div class="body">

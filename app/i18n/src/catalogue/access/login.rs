@@ -1,4 +1,4 @@
-use crate::access::login::LoginMessages;
+use crate::{Explained, access::login::LoginMessages};
 
 pub const LOGIN: LoginMessages = LoginMessages {
     title: text!("Sign in", "登录"),
@@ -10,13 +10,13 @@ pub const LOGIN: LoginMessages = LoginMessages {
         text!("Password, at least 12 characters", "密码，至少 12 个字符"),
         text!("Create and sign in", "创建并登录"),
     ],
-    choose_password: [
-        text!("Choose your own password", "设置你自己的密码"),
-        text!(
+    choose_password: Explained {
+        title: text!("Choose your own password", "设置你自己的密码"),
+        detail: text!(
             "An administrator has seen the one that you were given.",
             "管理员见过你收到的那个密码。"
         ),
-    ],
+    },
     oidc_sign_in: |name| message!("Sign in with {name}", "使用 {name} 登录"),
     or: text!("or", "或"),
     signed_out: |name| {

@@ -9,6 +9,7 @@ use menagerie_view::backups::past::{PastData, PastWrite};
 
 use super::super::{count, list, znodes::ZNODES};
 use crate::{
+    Explained,
     backups::exact::{ExactBackupMessages, WriteKind, format_write},
     number::thousands,
 };
@@ -19,16 +20,16 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
         "ZooKeeper's own files, as of one transaction",
         "ZooKeeper 自身的文件，截止于某一个事务"
     ),
-    lacks_permission: [
-        text!(
+    lacks_permission: Explained {
+        title: text!(
             "Menagerie lacks permission to read the members' files.",
             "Menagerie 没有读取成员文件的权限。"
         ),
-        text!(
+        detail: text!(
             "Bind the role menagerie-files in this namespace.",
             "请在此命名空间中绑定角色 menagerie-files。"
         ),
-    ],
+    },
     summary,
     cause: |cause| match cause {
         BackupCause::Schedule | BackupCause::Request => None,

@@ -2,7 +2,10 @@ use menagerie_model::backups::mode::{BackupKinds, BackupMode, Coverage};
 use menagerie_view::backups::protection::Protection;
 
 use super::super::{SPACE, count};
-use crate::backups::{format_period, protection::ProtectionMessages};
+use crate::{
+    Explained,
+    backups::{format_period, protection::ProtectionMessages},
+};
 
 pub const PROTECTION: ProtectionMessages = ProtectionMessages {
     mode: |mode| match mode {
@@ -16,44 +19,49 @@ pub const PROTECTION: ProtectionMessages = ProtectionMessages {
         text!("When was that last proven?", "最近一次验证是什么时候？"),
     ],
     protection: |protection| match protection {
-        Protection::Off => {
-            [text!("No", "否"), text!("No new backups are made.", "不会创建新的备份。")]
-        }
-        Protection::Waiting => [
-            text!("Not yet", "尚未"),
-            text!(
+        Protection::Off => Explained {
+            title: text!("No", "否"),
+            detail: text!("No new backups are made.", "不会创建新的备份。"),
+        },
+        Protection::Waiting => Explained {
+            title: text!("Not yet", "尚未"),
+            detail: text!(
                 "The first backup starts within a minute once Menagerie can connect.",
                 "Menagerie 能够连接后，首次备份会在一分钟内开始。"
             ),
-        ],
-        Protection::Failing => [
-            text!("At risk", "有风险"),
-            text!(
+        },
+        Protection::Failing => Explained {
+            title: text!("At risk", "有风险"),
+            detail: text!(
                 "The last backup has failed. Its row says why.",
                 "最近一次备份失败，原因见其所在行。"
             ),
-        ],
-        Protection::Overdue => {
-            [text!("At risk", "有风险"), text!("A backup is overdue.", "有一次备份已逾期。")]
-        }
-        Protection::Incomplete => [
-            text!("Partly", "部分"),
-            text!(
+        },
+        Protection::Overdue => Explained {
+            title: text!("At risk", "有风险"),
+            detail: text!("A backup is overdue.", "有一次备份已逾期。"),
+        },
+        Protection::Incomplete => Explained {
+            title: text!("Partly", "部分"),
+            detail: text!(
                 "The recent backups are incomplete or doubtful. Their rows say why.",
                 "最近的备份不完整或存疑，原因见其所在行。"
             ),
-        ],
-        Protection::WithoutLogs => [
-            text!("Partly", "部分"),
-            text!(
+        },
+        Protection::WithoutLogs => Explained {
+            title: text!("Partly", "部分"),
+            detail: text!(
                 "There is a recent backup, but no logs are shipped yet.",
                 "已有近期备份，但尚未归档日志。"
             ),
-        ],
-        Protection::Protected => [
-            text!("Yes", "是"),
-            text!("A recent backup is whole, and was read back.", "近期备份完整，且已回读校验。"),
-        ],
+        },
+        Protection::Protected => Explained {
+            title: text!("Yes", "是"),
+            detail: text!(
+                "A recent backup is whole, and was read back.",
+                "近期备份完整，且已回读校验。"
+            ),
+        },
     },
     any_second: text!("Any second", "任意一秒"),
     only_backups: text!("To each backup", "每个备份的时间"),
@@ -64,10 +72,10 @@ pub const PROTECTION: ProtectionMessages = ProtectionMessages {
     earlier_periods: |periods| {
         count!(periods, ["earlier period", "earlier periods"], ["个更早的时段"])
     },
-    never_proven: [
-        text!("Never", "从未"),
-        text!("Only a restore proves that a backup works.", "只有恢复才能证明备份可用。"),
-    ],
+    never_proven: Explained {
+        title: text!("Never", "从未"),
+        detail: text!("Only a restore proves that a backup works.", "只有恢复才能证明备份可用。"),
+    },
     proven: text!("A restore gave the same data as its backup.", "恢复得到的数据与备份一致。"),
     how_to_prove: text!("Restore into an empty ensemble", "恢复到空集群"),
     needs_admin: text!(

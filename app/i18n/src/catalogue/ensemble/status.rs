@@ -1,6 +1,6 @@
 use menagerie_view::ensemble::status_link::Availability;
 
-use crate::ensemble::status::StatusMessages;
+use crate::{Explained, ensemble::status::StatusMessages};
 
 pub const STATUS: StatusMessages = StatusMessages {
     title: text!("Status page", "状态页"),
@@ -32,18 +32,18 @@ pub const STATUS: StatusMessages = StatusMessages {
     as_of: |at| {
         message!("As of {at}. Reload for the current state.", "截至 {at}。刷新页面可查看最新状态。")
     },
-    link_expired: [
-        text!("This link has expired or was revoked", "链接已过期或已被吊销"),
-        text!(
+    link_expired: Explained {
+        title: text!("This link has expired or was revoked", "链接已过期或已被吊销"),
+        detail: text!(
             "Ask the team that runs the ensemble for a new one.",
             "请向负责该集群的团队索取新链接。"
         ),
-    ],
-    unavailable: [
-        text!("The status is not available right now", "暂时无法获取状态"),
-        text!(
+    },
+    unavailable: Explained {
+        title: text!("The status is not available right now", "暂时无法获取状态"),
+        detail: text!(
             "This says nothing about the ensemble. Try again in a minute.",
             "这不代表集群有问题。请一分钟后再试。"
         ),
-    ],
+    },
 };

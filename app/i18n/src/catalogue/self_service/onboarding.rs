@@ -3,7 +3,7 @@
 use menagerie_model::{access::Role, self_service::onboarding::OnboardingError};
 use menagerie_view::self_service::onboarding::{MAX_GRANTS, TeamWarning};
 
-use crate::self_service::onboarding::OnboardingMessages;
+use crate::{Explained, self_service::onboarding::OnboardingMessages};
 
 pub const ONBOARDING: OnboardingMessages = OnboardingMessages {
     title: text!("Onboard a team", "接入团队"),
@@ -12,22 +12,22 @@ pub const ONBOARDING: OnboardingMessages = OnboardingMessages {
          everything before it is saved.",
         "填写团队名称、命名空间和成员即可，其余由预设提供。保存前可以预览全部内容。"
     ),
-    people: [
-        text!("Users and groups", "用户与组"),
-        text!(
+    people: Explained {
+        title: text!("Users and groups", "用户与组"),
+        detail: text!(
             "one on each line: an account's name, or group:NAME for an OIDC group",
             "每行一个：账号名称，或用 group:名称 表示 OIDC 组"
         ),
-    ],
+    },
     role_hint,
     more_roles: text!("More roles", "更多角色"),
-    rules: [
-        text!("Rules", "规则"),
-        text!(
+    rules: Explained {
+        title: text!("Rules", "规则"),
+        detail: text!(
             "a preset that suits most teams; you can edit it later",
             "适合多数团队的预设；之后可以修改"
         ),
-    ],
+    },
     change_rules: text!("Set ceilings, or change these rules", "设置上限，或修改这些规则"),
     create_accounts: text!(
         "Create a user with a password for each name that has no account",
@@ -39,13 +39,13 @@ pub const ONBOARDING: OnboardingMessages = OnboardingMessages {
     submit: |team| message!("Onboard {team}", "接入 {team}"),
     done: |team| message!("{team} is onboarded.", "{team} 已接入。"),
     done_hint: text!("Its roles and its policy are in force.", "其角色和策略已生效。"),
-    passwords: [
-        text!("Passwords", "密码"),
-        text!(
+    passwords: Explained {
+        title: text!("Passwords", "密码"),
+        detail: text!(
             "They are shown only once. Each user chooses their own at the first sign-in.",
             "密码只显示这一次。每位用户首次登录时会设置自己的密码。"
         ),
-    ],
+    },
     open_team: text!("Open the team's page", "打开团队页面"),
 };
 

@@ -2,7 +2,7 @@
 
 use menagerie_model::self_service::policy::PolicyField;
 
-use crate::self_service::policy_editor::PolicyEditorMessages;
+use crate::{Explained, self_service::policy_editor::PolicyEditorMessages};
 
 pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
     title: text!("Policies", "策略"),
@@ -11,14 +11,14 @@ pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
          administrators.",
         "覆盖某个集群的所有策略同时生效，以最严格者为准。管理员同样受策略约束。"
     ),
-    empty: [
-        text!("No policies", "没有策略"),
-        text!(
+    empty: Explained {
+        title: text!("No policies", "没有策略"),
+        detail: text!(
             "Roles alone decide who can change an ensemble. A policy adds ceilings, approvals and \
              maintenance windows.",
             "目前仅由角色决定谁能变更集群。策略可以增加上限、审批和维护窗口。"
         ),
-    ],
+    },
     add: text!("Add a policy", "添加策略"),
     edit: text!("Edit policy", "编辑策略"),
     restrictions: text!("Restrictions", "限制"),
@@ -31,13 +31,13 @@ pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
         "当前版本无法读取该策略，其范围内的变更将被拒绝。请升级 Menagerie，或用“menagerie policies \
          delete”删除它。"
     ),
-    no_policy: [
-        text!("This scope has no policy of its own", "此范围没有自己的策略"),
-        text!(
+    no_policy: Explained {
+        title: text!("This scope has no policy of its own", "此范围没有自己的策略"),
+        detail: text!(
             "Roles and the policies of wider scopes still apply.",
             "角色和更大范围的策略仍然生效。"
         ),
-    ],
+    },
     also_applies: text!("also applies", "同样生效"),
     unrestricted: text!("No restrictions", "没有限制"),
     read_only: text!(
@@ -53,33 +53,33 @@ pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
     team: text!("Team and scope", "团队与范围"),
     sizes: text!("Sizes and versions", "规格与版本"),
     data: text!("Data", "数据"),
-    ceilings: [
-        text!("Ceilings", "上限"),
-        text!("for the whole scope; empty means no limit", "针对整个范围；留空表示不限"),
-    ],
-    rules: [
-        text!("Actions", "操作"),
-        text!(
+    ceilings: Explained {
+        title: text!("Ceilings", "上限"),
+        detail: text!("for the whole scope; empty means no limit", "针对整个范围；留空表示不限"),
+    },
+    rules: Explained {
+        title: text!("Actions", "操作"),
+        detail: text!(
             "configuring, upgrading and stopping also need approval if restarting does",
             "若重启需要审批，则修改配置、升级和停止也需要审批"
         ),
-    ],
-    times: [
-        text!("Windows and freezes", "窗口与冻结期"),
-        text!(
+    },
+    times: Explained {
+        title: text!("Windows and freezes", "窗口与冻结期"),
+        detail: text!(
             "Repair, replace and start never wait. Helm, Kubernetes operators and node drains \
              ignore these times.",
             "修复、替换和启动从不等待。Helm、Kubernetes operator 和节点排空不受这些时间限制。"
         ),
-    ],
-    pods: [
-        text!("Allowed pod settings", "允许的 Pod 设置"),
-        text!(
+    },
+    pods: Explained {
+        title: text!("Allowed pod settings", "允许的 Pod 设置"),
+        detail: text!(
             "One on each line: key, key=value or prefix*. An empty field allows all, and “-” \
              allows none.",
             "每行一项：key、key=value 或 prefix*。留空表示全部允许，“-”表示全部禁止。"
         ),
-    ],
+    },
     scope_hint: text!(
         "Usually cluster/namespace. It needs no ensemble yet.",
         "通常为 cluster/namespace，其中可以还没有集群。"
@@ -96,16 +96,16 @@ pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
         "The saved policy already has these settings.",
         "已保存的策略与这些设置相同。"
     ),
-    conflict: [
-        text!(
+    conflict: Explained {
+        title: text!(
             "The saved policy differs from the one that you started from.",
             "已保存的策略与你开始时看到的不同。"
         ),
-        text!(
+        detail: text!(
             "Nothing was changed. This page uses the latest one: check it before you continue.",
             "未做任何更改。本页基于最新的策略，请核对后再继续。"
         ),
-    ],
+    },
     reason_hint: text!("Optional. It is recorded in the audit.", "可选，将记入审计。"),
     save: text!("Save policy", "保存策略"),
     back: text!("Back to the form", "返回表单"),

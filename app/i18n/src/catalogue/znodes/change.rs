@@ -13,6 +13,7 @@ use menagerie_view::znodes::change::{action::ZnodeAction, form::InputFormat};
 
 use super::super::{count, problem::field::path_error};
 use crate::{
+    Explained,
     number::{bytes, thousands},
     znodes::change::ZnodeChangeMessages,
 };
@@ -174,17 +175,17 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         )
     },
     owner_warning: |owner| match owner {
-        ZnodeOwner::Session => [
-            text!("A client holds this znode.", "有客户端持有此 znode。"),
-            text!(
+        ZnodeOwner::Session => Explained {
+            title: text!("A client holds this znode.", "有客户端持有此 znode。"),
+            detail: text!(
                 "It is ephemeral: the client relies on it until its session ends.",
                 "它是临时节点，客户端在会话结束前一直依赖它。"
             ),
-        ],
-        ZnodeOwner::Operator => [
-            text!("An operator keeps this znode.", "此 znode 由 operator 维护。"),
-            text!("It relies on it to manage the ensemble.", "operator 依靠它管理集群。"),
-        ],
+        },
+        ZnodeOwner::Operator => Explained {
+            title: text!("An operator keeps this znode.", "此 znode 由 operator 维护。"),
+            detail: text!("It relies on it to manage the ensemble.", "operator 依靠它管理集群。"),
+        },
     },
     ephemeral_warning: |n| {
         let warning = plural!(
@@ -192,50 +193,51 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
             ["A client holds one of these znodes.", "Clients hold {n} of these znodes."],
             ["其中 {n} 个 znode 由客户端持有。"]
         );
-        [
-            warning,
-            message!(
+        Explained {
+            title: warning,
+            detail: message!(
                 "They are ephemeral: clients rely on them, and once deleted they can't be \
                  restored.",
                 "它们是临时节点，客户端依赖它们，一旦删除便无法恢复。"
             ),
-        ]
+        }
     },
     confirm_name: |name| message!("Type “{name}” to confirm", "输入“{name}”以确认"),
     undoable: text!(
         "You can undo this until someone else changes it.",
         "只要之后没有其他写入，即可撤销。"
     ),
-    no_undo: |reason| [text!("This can't be undone.", "此修改将无法撤销。"), no_undo(reason)],
+    no_undo: |reason| Explained {
+        title: text!("This can't be undone.", "此修改将无法撤销。"),
+        detail: no_undo(reason),
+    },
     counters_reset: |parents, more| {
         let more = if more == 0 {
             String::new()
         } else {
             message!(" and {more} more", "（另有 {more} 个）")
         };
-        [
-            message!(
+        Explained {
+            title: message!(
                 "Sequence counters start again at {parents}{more}.",
                 "以下节点的顺序计数器将重新开始：{parents}{more}。"
             ),
-            message!(
+            detail: message!(
                 "Numbers of sequential znodes would be used twice, which breaks programs such as \
                  ClickHouse, Kafka and BookKeeper.",
                 "顺序节点的编号会被重复使用，这会破坏 ClickHouse、Kafka、BookKeeper 等程序。"
             ),
-        ]
+        }
     },
-    conflict: |version| {
-        [
-            message!(
-                "Not saved: version {version} was written while you were editing.",
-                "未保存：编辑期间已写入版本 {version}。"
-            ),
-            message!(
-                "Your text is kept below. Compare, then choose what to save.",
-                "你的文本保留在下方。请对比后选择要保存的内容。"
-            ),
-        ]
+    conflict: |version| Explained {
+        title: message!(
+            "Not saved: version {version} was written while you were editing.",
+            "未保存：编辑期间已写入版本 {version}。"
+        ),
+        detail: message!(
+            "Your text is kept below. Compare, then choose what to save.",
+            "你的文本保留在下方。请对比后选择要保存的内容。"
+        ),
     },
     their_change: text!("Changed in the meantime", "期间的修改"),
     your_change: text!("Your change to the current version", "你的修改与当前版本的差异"),
@@ -309,13 +311,16 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         "数据没有变化。保存会将相同的字节写为新版本。"
     ),
     overwrite: text!("Overwrite the other change", "覆盖对方的修改"),
-    deleted_meanwhile: [
-        text!("This znode was deleted while you were editing.", "此节点在编辑期间已被删除。"),
-        text!(
+    deleted_meanwhile: Explained {
+        title: text!(
+            "This znode was deleted while you were editing.",
+            "此节点在编辑期间已被删除。"
+        ),
+        detail: text!(
             "You can create it again with your text, as a persistent znode with its parent's ACL.",
             "可以用你的文本将其重新创建为持久节点，ACL 与父节点相同。"
         ),
-    ],
+    },
     stale_advice: text!(
         "It changed while this dialog was open. Your input is kept.",
         "此节点在对话框打开期间发生了变化。你的输入已保留。"
@@ -326,13 +331,13 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         "Your input is kept. Sign in in a new tab, then try again.",
         "你的输入已保留。请在新标签页中登录后重试。"
     ),
-    no_reply: [
-        text!("Menagerie did not respond.", "Menagerie 没有响应。"),
-        text!(
+    no_reply: Explained {
+        title: text!("Menagerie did not respond.", "Menagerie 没有响应。"),
+        detail: text!(
             "The change may have been made. Check the znode before you try again.",
             "修改可能已生效。重试前请先检查节点。"
         ),
-    ],
+    },
     requested: |n| {
         message!(
             "{} filed. Nothing has changed yet.",
@@ -647,7 +652,8 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
             },
         ),
         ZnodeBlocker::LosesCounters { more } => {
-            let [message, advice] = (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
+            let Explained { title: message, detail: advice } =
+                (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
             (
                 message,
                 message!(
@@ -657,7 +663,8 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
             )
         }
         ZnodeBlocker::CountersBehind { more } => {
-            let [message, advice] = (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
+            let Explained { title: message, detail: advice } =
+                (ZNODE_CHANGE.counters_reset)(path.as_str(), more);
             (message!("The change was made. {message}", "修改已完成。{message}"), advice)
         }
         ZnodeBlocker::LosesVersion { version } => advice(

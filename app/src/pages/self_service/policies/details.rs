@@ -1,6 +1,7 @@
 //! The policies that apply in a scope, with the form that deletes the scope's own.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{
     IntoEnumIterator, Timestamp,
     error::AppError,
@@ -57,7 +58,7 @@ fn body(PolicyPage { scope, own, wider, can_change, now }: PolicyPage, reason: &
     });
     let delete =
         if can_change { own.as_ref().map(|stored| delete_form(stored, reason)) } else { None };
-    let [title, detail] = text.no_policy;
+    let Explained { title, detail } = text.no_policy;
     let own = match own {
         Some(stored) => panel(text.restrictions.into_any(), stored, now),
         None => erased(view! {

@@ -1,6 +1,7 @@
 //! The form that the policy editor and onboarding share.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{
     IntoEnumIterator,
     access::Scope,
@@ -42,12 +43,16 @@ pub fn policy_form(
     let list = |field| policy_field(state, field, LIST_ROWS);
     let team = section(
         "team-heading",
-        [text.team, ""],
+        title_only(text.team),
         vec![line(PolicyField::Team), scope_field(state), line(PolicyField::Contact)],
     );
     let backup_modes: Vec<&str> = BackupMode::iter().map(Into::into).collect();
     let sections = vec![
-        section("presets", [text.sizes, ""], vec![presets(state), line(PolicyField::Versions)]),
+        section(
+            "presets",
+            title_only(text.sizes),
+            vec![presets(state), line(PolicyField::Versions)],
+        ),
         section("ceilings", text.ceilings, Resource::iter().map(ceiling_field).map(line).collect()),
         section(
             "rules",
@@ -56,7 +61,7 @@ pub fn policy_form(
         ),
         section(
             "data",
-            [text.data, ""],
+            title_only(text.data),
             vec![
                 choice_field(state, PolicyField::Backups, &backup_modes),
                 choice_field(state, PolicyField::ZnodeReasons, &ReasonRule::ALL.map(<&str>::from)),
@@ -121,7 +126,7 @@ fn suggested_rules(state: &FormState, sections: Vec<AnyView>) -> AnyView {
         has_error,
         erased(view! { <div class="stack gap">{sections}</div> }),
     );
-    let [title, note] = text.rules;
+    let Explained { title, detail: note } = text.rules;
     erased(view! {
         <Panel id="suggested" title note>
             <div class="body stack tight">
@@ -132,9 +137,13 @@ fn suggested_rules(state: &FormState, sections: Vec<AnyView>) -> AnyView {
     })
 }
 
-fn section(id: &'static str, [title, note]: [&'static str; 2], fields: Vec<AnyView>) -> AnyView {
+const fn title_only(title: &'static str) -> Explained {
+    Explained { title, detail: "" }
+}
+
+fn section(id: &'static str, heading: Explained, fields: Vec<AnyView>) -> AnyView {
     erased(view! {
-        <Panel id title note>
+        <Panel id title=heading.title note=heading.detail>
             <div class="body fields">{fields}</div>
         </Panel>
     })
@@ -200,7 +209,7 @@ fn choice_field(state: &FormState, field: PolicyField, keys: &[&str]) -> AnyView
 }
 
 fn pod_fields(state: &FormState) -> AnyView {
-    let [title, hint] = messages().policy_editor.pods;
+    let Explained { title, detail: hint } = messages().policy_editor.pods;
     let lists = || {
         PolicyField::iter()
             .filter(|field| field.pod_key().is_some() || *field == PolicyField::PodDefaults)

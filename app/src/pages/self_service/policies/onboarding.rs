@@ -1,6 +1,7 @@
 //! The page that onboards a team: the form, its review, and the passwords of new users.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{access::Role, form_field::Field};
 use menagerie_routes as routes;
 use menagerie_view::{
@@ -92,7 +93,7 @@ fn people_fields(state: &FormState, can_create_accounts: bool) -> AnyView {
     let others = disclosure(text.more_roles, has_others, fields(&OTHER_ROLES));
     let create =
         can_create_accounts.then(|| checkbox(state, CREATE_ACCOUNTS, text.create_accounts));
-    let [title, note] = text.people;
+    let Explained { title, detail: note } = text.people;
     erased(view! {
         <Panel id="people" title note>
             <div class="body stack tight">{common}{others}{create}</div>
@@ -129,7 +130,7 @@ fn people_review(team: &TeamPreview) -> AnyView {
         .map(text.warning)
         .map(|title| view! { <Note shape=Shape::Warn title detail="" /> })
         .collect_view();
-    let [title, _] = text.people;
+    let title = text.people.title;
     erased(view! {
         {warnings}
         <Panel id="people" title>
@@ -150,7 +151,7 @@ fn done(OnboardedTeam { policy: stored, passwords }: OnboardedTeam) -> AnyView {
         }
     };
     let passwords = (!passwords.is_empty()).then(|| {
-        let [title, note] = text.passwords;
+        let Explained { title, detail: note } = text.passwords;
         let rows = passwords.into_iter().map(row).collect_view();
         view! {
             <Panel id="passwords" title note>

@@ -2,6 +2,7 @@
 //! what was reviewed is saved.
 
 use leptos::prelude::*;
+use menagerie_i18n::Explained;
 use menagerie_model::{error::AppError, form_field::Field};
 use menagerie_routes::{self as routes, Href};
 use menagerie_view::self_service::{policy_form::FormState, policy_preview::PolicyPreview};
@@ -153,10 +154,12 @@ pub fn reason_field(reason: &str) -> AnyView {
 pub fn problem_note(problem: &AppError) -> AnyView {
     let text = &messages().policy_editor;
     let described = (messages().problem.describe)(problem);
-    let [title, detail] = match problem {
-        AppError::Changed => text.conflict.map(str::to_owned),
-        AppError::Forbidden { .. } => [described.message, text.read_only.to_owned()],
-        _ => [described.message, described.advice],
+    let Explained { title, detail } = match problem {
+        AppError::Changed => text.conflict.into(),
+        AppError::Forbidden { .. } => {
+            Explained { title: described.message, detail: text.read_only.to_owned() }
+        }
+        _ => Explained { title: described.message, detail: described.advice },
     };
     erased(view! { <Note shape=Shape::Down title detail /> })
 }

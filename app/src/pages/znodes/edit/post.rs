@@ -98,8 +98,8 @@ pub async fn post(
     fields: Option<FormData>,
 ) -> Result<Submitted<AppliedReply>, Failure> {
     let unknown = || {
-        let [message, advice] = messages().znode_change.no_reply.map(str::to_owned);
-        Failure { message, advice, ..Failure::default() }
+        let text = messages().znode_change.no_reply;
+        Failure { message: text.title.into(), advice: text.detail.into(), ..Failure::default() }
     };
     let body = fields.map_or(JsValue::NULL, JsValue::from);
     let request = Request::post(&url.to_string())

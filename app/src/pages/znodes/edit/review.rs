@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use leptos::{prelude::*, wasm_bindgen::JsValue, web_sys::FormData};
+use menagerie_i18n::Explained;
 use menagerie_model::znodes::change::MAX_MERGE_BYTES;
 use menagerie_view::znodes::{
     change::{
@@ -29,7 +30,7 @@ pub fn review(
     let text = &messages().znode_change;
     let edited = draft.text.get_untracked();
     if action == ZnodeAction::Create {
-        let [title, detail] = text.deleted_meanwhile;
+        let Explained { title, detail } = text.deleted_meanwhile;
         return erased(view! {
             <Note shape=Shape::Warn title detail />
             {diff(draft, text.data, "", &edited)}
@@ -45,7 +46,7 @@ pub fn review(
 /// Nothing is preselected, so that pressing Enter twice overwrites nothing.
 fn resolve(draft: Draft, page: Arc<ZnodeChangePage>) -> AnyView {
     let text = &messages().znode_change;
-    let [title, detail] =
+    let Explained { title, detail } =
         (text.conflict)(page.conflict.as_ref().map_or(0, |conflict| conflict.version));
     let theirs = diff(&draft, text.their_change, &draft.base.data, &page.form.original);
     let is_merging = RwSignal::new(false);
