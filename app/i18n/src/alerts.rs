@@ -27,10 +27,8 @@ pub struct AlertMessages {
     pub no_match: Explained,
     pub search: &'static str,
     pub clear_filters: &'static str,
-    /// The names of the filters for severity, state and rule.
-    pub facets: [&'static str; 3],
-    /// In the order of `STATES`.
-    pub states: [&'static str; 3],
+    pub facets: FacetNames,
+    pub states: StateLabels,
     pub by_rule: &'static str,
     pub by_ensemble: &'static str,
     pub alert_count: fn(u64) -> String,
@@ -60,7 +58,7 @@ pub struct AlertMessages {
     pub resolved: &'static str,
     pub none_resolved: &'static str,
     pub resolved_unknown: &'static str,
-    pub columns: [&'static str; 4],
+    pub columns: RuleColumns,
     pub condition: fn(Option<(bool, String)>, &str) -> String,
     pub turned_off: &'static str,
     pub needs_prometheus: &'static str,
@@ -85,6 +83,25 @@ pub struct AlertMessages {
     pub and_more: fn(u64) -> String,
     pub delivery_error: fn(DeliveryError) -> String,
     pub event: fn(Option<Rule>, &AlertEvent) -> String,
+}
+
+pub struct RuleColumns {
+    pub rule: &'static str,
+    pub severity: &'static str,
+    pub fires: &'static str,
+    pub now: &'static str,
+}
+
+pub struct StateLabels {
+    pub open: &'static str,
+    pub acknowledged: &'static str,
+    pub muted: &'static str,
+}
+
+pub struct FacetNames {
+    pub severity: &'static str,
+    pub state: &'static str,
+    pub rule: &'static str,
 }
 
 impl Messages {

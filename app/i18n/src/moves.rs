@@ -15,8 +15,7 @@ pub struct MoveMessages {
     pub accept_loss: &'static str,
     pub check: &'static str,
     pub begin: &'static str,
-    /// The titles of the four steps.
-    pub steps: [&'static str; 4],
+    pub steps: StepTitles,
     pub method: fn(MoveMethod) -> Explained<String>,
     pub fact: fn(&MoveFact) -> Explained<String>,
     /// Takes the target.
@@ -41,4 +40,11 @@ pub struct MoveMessages {
     pub incomplete: &'static str,
     /// Takes the numbers of sessions and of ephemeral znodes.
     pub sessions: fn(u64, Option<u64>) -> String,
+}
+
+pub struct StepTitles {
+    pub rehearse: &'static str,
+    pub stop: &'static str,
+    pub copy: &'static str,
+    pub switch: &'static str,
 }

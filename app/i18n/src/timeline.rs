@@ -1,7 +1,8 @@
 //! Messages of an ensemble's timeline.
 
 use menagerie_model::{
-    MyId, Timestamp, VariantArray,
+    MyId, Timestamp, VoterState,
+    timeline::Marker,
     timeline::{Event, series::Metric},
 };
 
@@ -36,26 +37,22 @@ pub struct TimelineMessages {
     pub earlier: &'static str,
     pub later: &'static str,
     pub logs: &'static str,
-    /// The names of the metrics, indexed by their discriminant.
-    pub metrics: [&'static str; Metric::VARIANTS.len()],
-    /// The labels of a member's roles, indexed by the value of the sample.
-    pub roles: [&'static str; 8],
+    pub metric: fn(Metric) -> &'static str,
+    pub role: fn(VoterState) -> &'static str,
     pub member: fn(MyId) -> String,
     pub about_member: fn(MyId, &str) -> String,
     pub peak: &'static str,
     pub yesterday: &'static str,
     pub operation: &'static str,
     pub enlarge: &'static str,
-    /// The labels of the markers, indexed by their discriminant.
-    pub markers: [&'static str; 2],
+    pub marker: fn(Marker) -> &'static str,
     pub marked_since: fn(&str) -> String,
     pub last_hour: &'static str,
     pub all_charts: &'static str,
     pub charts_unavailable: &'static str,
     pub peaks: fn(&str) -> String,
     pub needs_mntr: &'static str,
-    /// The charts of the top-level znodes: reads, writes.
-    pub path_charts: [&'static str; 2],
+    pub path_charts: PathChartTitles,
     pub prometheus_unreachable: &'static str,
     pub no_samples: &'static str,
     pub no_samples_detail: &'static str,
@@ -78,11 +75,10 @@ pub struct TimelineMessages {
     pub event: fn(&Messages, &Event, Timestamp) -> String,
 }
 
-impl TimelineMessages {
-    /// Returns a metric's display name.
-    pub const fn metric(&self, metric: Metric) -> &'static str {
-        self.metrics[metric as usize]
-    }
+/// The charts of the top-level znodes.
+pub struct PathChartTitles {
+    pub reads: &'static str,
+    pub writes: &'static str,
 }
 
 /// Formats a metric's value with its unit.

@@ -42,8 +42,7 @@ pub struct ZnodeMessages {
     pub holder: &'static str,
     pub holder_note: &'static str,
     pub session: &'static str,
-    /// The title of a lock or election, and the label of the first client in its queue.
-    pub queue: fn(QueueKind) -> [&'static str; 2],
+    pub queue: fn(QueueKind) -> QueueLabels,
     pub waiting: &'static str,
     /// Precedes the time since a client joined the queue.
     pub joined: &'static str,
@@ -103,6 +102,12 @@ pub struct ZnodeMessages {
     pub menu: &'static str,
     pub copy_path: &'static str,
     pub collapse_all: &'static str,
+}
+
+/// The title of a lock or election, and the label of the first client in its queue.
+pub struct QueueLabels {
+    pub title: &'static str,
+    pub first: &'static str,
 }
 
 pub(crate) fn was_changed(stat: &Stat) -> bool {

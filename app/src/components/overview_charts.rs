@@ -78,7 +78,7 @@ fn chart(series: Option<&Series>, metric: Metric) -> AnyView {
     erased(view! {
         <figure>
             <figcaption>
-                <span class="cut soft">{text.metric(metric)}</span>
+                <span class="cut soft">{(text.metric)(metric)}</span>
                 <strong>{readout}</strong>
             </figcaption>
             <div class="plot">

@@ -7,8 +7,8 @@ pub struct LoginMessages {
     pub name: &'static str,
     pub password: &'static str,
     pub submit: &'static str,
-    /// The title, password label and button text for creating the first administrator.
-    pub first_admin: [&'static str; 3],
+    /// The form that creates the first administrator.
+    pub first_admin: SignInLabels,
     /// The title and the explanation of the step that replaces a password which someone else has
     /// set.
     pub choose_password: Explained,
@@ -20,4 +20,11 @@ pub struct LoginMessages {
     pub oidc_sign_out: fn(&str) -> String,
     pub audit_note: &'static str,
     pub version: fn(&str) -> String,
+}
+
+#[derive(Clone, Copy)]
+pub struct SignInLabels {
+    pub title: &'static str,
+    pub password: &'static str,
+    pub submit: &'static str,
 }

@@ -20,14 +20,12 @@ pub struct SecurityMessages {
     /// Names the members whose clients are unknown.
     pub unknown_clients: fn(&str) -> String,
     pub all_clients: &'static str,
-    /// The headings for a client and its number of sessions.
-    pub client_columns: [&'static str; 2],
+    pub client_columns: ClientColumns,
     pub users: &'static str,
     /// Stands for an empty list of users. Menagerie's own logins aren't listed there.
     pub no_own_users: &'static str,
     pub users_note: &'static str,
-    /// The headings for a user, its logins with their Secrets, and its buttons.
-    pub user_columns: [&'static str; 3],
+    pub user_columns: UserColumns,
     pub super_user_note: &'static str,
     pub old_password: &'static str,
     pub rotate: &'static str,
@@ -41,4 +39,15 @@ pub struct SecurityMessages {
     pub read_password: &'static str,
     pub use_password: &'static str,
     pub unfinished_rotation: &'static str,
+}
+
+pub struct UserColumns {
+    pub user: &'static str,
+    pub logins: &'static str,
+    pub buttons: &'static str,
+}
+
+pub struct ClientColumns {
+    pub client: &'static str,
+    pub sessions: &'static str,
 }

@@ -14,8 +14,7 @@ pub struct ProtectionMessages {
     /// Says which backups an ensemble gets, who has turned them on, and why Menagerie has chosen
     /// their kind.
     pub coverage: fn(&Coverage) -> String,
-    /// Whether it is protected, to which times it can go back, and when that was proven.
-    pub questions: [&'static str; 3],
+    pub questions: Questions,
     /// A short answer, and a sentence about it.
     pub protection: fn(Protection) -> Explained,
     pub any_second: &'static str,
@@ -46,4 +45,10 @@ pub struct ProtectionMessages {
     pub target_hint: &'static str,
     pub preview: &'static str,
     pub other_source: &'static str,
+}
+
+pub struct Questions {
+    pub is_protected: &'static str,
+    pub restorable_times: &'static str,
+    pub last_proof: &'static str,
 }

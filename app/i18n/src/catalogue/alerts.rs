@@ -7,7 +7,10 @@ use menagerie_model::{
 
 use super::ensemble::client_problem;
 use super::list;
-use crate::{Explained, alerts::AlertMessages, number::thousands};
+use crate::{
+    Explained, alerts::AlertMessages, alerts::FacetNames, alerts::RuleColumns, alerts::StateLabels,
+    number::thousands,
+};
 
 pub const ALERTS: AlertMessages = AlertMessages {
     title: text!("Alerts", "告警"),
@@ -41,12 +44,16 @@ pub const ALERTS: AlertMessages = AlertMessages {
     },
     search: text!("Filter by name", "按名称筛选"),
     clear_filters: text!("Clear filters", "清除筛选"),
-    facets: [text!("Severity", "级别"), text!("State", "状态"), text!("Rule", "规则")],
-    states: [
-        text!("Unacknowledged", "未确认"),
-        text!("Acknowledged", "已确认"),
-        text!("Muted", "已静默"),
-    ],
+    facets: FacetNames {
+        severity: text!("Severity", "级别"),
+        state: text!("State", "状态"),
+        rule: text!("Rule", "规则"),
+    },
+    states: StateLabels {
+        open: text!("Unacknowledged", "未确认"),
+        acknowledged: text!("Acknowledged", "已确认"),
+        muted: text!("Muted", "已静默"),
+    },
     by_rule: text!("By rule", "按规则"),
     by_ensemble: text!("By ensemble", "按集群"),
     alert_count: |n| count!(n, ["alert", "alerts"], ["条告警"]),
@@ -99,12 +106,12 @@ pub const ALERTS: AlertMessages = AlertMessages {
         "此时间范围内没有。已恢复的告警保留 90 天。"
     ),
     resolved_unknown: text!("Can't be read without Postgres.", "无法连接 Postgres，暂时读不到。"),
-    columns: [
-        text!("Rule", "规则"),
-        text!("Severity", "级别"),
-        text!("Fires", "触发条件"),
-        text!("Now", "当前"),
-    ],
+    columns: RuleColumns {
+        rule: text!("Rule", "规则"),
+        severity: text!("Severity", "级别"),
+        fires: text!("Fires", "触发条件"),
+        now: text!("Now", "当前"),
+    },
     condition: |limit, span| {
         limit.map_or_else(
             || message!("after {span}", "持续 {span}"),

@@ -8,7 +8,7 @@ use menagerie_model::{
 };
 
 use super::{COMMA, count};
-use crate::{Explained, moves::MoveMessages};
+use crate::{Explained, moves::MoveMessages, moves::StepTitles};
 
 pub const MOVES: MoveMessages = MoveMessages {
     intro: text!(
@@ -42,12 +42,12 @@ pub const MOVES: MoveMessages = MoveMessages {
     ),
     check: text!("Check the target", "检查目标集群"),
     begin: text!("Begin with a rehearsal", "开始演练"),
-    steps: [
-        text!("1. Check and rehearse", "1. 检查并演练"),
-        text!("2. Stop the writers", "2. 停止写入方"),
-        text!("3. Copy and compare", "3. 复制并比较"),
-        text!("4. Switch the clients", "4. 切换客户端"),
-    ],
+    steps: StepTitles {
+        rehearse: text!("1. Check and rehearse", "1. 检查并演练"),
+        stop: text!("2. Stop the writers", "2. 停止写入方"),
+        copy: text!("3. Copy and compare", "3. 复制并比较"),
+        switch: text!("4. Switch the clients", "4. 切换客户端"),
+    },
     method,
     fact,
     stage,

@@ -1,10 +1,13 @@
 use menagerie_model::{
-    Timestamp,
+    Timestamp, VoterState,
+    timeline::Marker,
+    timeline::series::Metric,
     timeline::{Event, MemberEvent},
 };
 
 use crate::{
     Explained, Messages,
+    timeline::PathChartTitles,
     timeline::{TimelineMessages, quantity},
 };
 
@@ -50,41 +53,44 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
     earlier: text!("1 min earlier", "前 1 分钟"),
     later: text!("1 min later", "后 1 分钟"),
     logs: text!("Logs up to then", "截至当时的日志"),
-    metrics: [
-        text!("Roles", "角色"),
-        text!("Latency", "延迟"),
-        text!("Outstanding requests", "排队请求"),
-        text!("Lag", "落后事务数"),
-        text!("Connections", "连接数"),
-        text!("Znodes", "Znode 数"),
-        text!("Data size", "数据量"),
-        text!("Fsync time", "落盘耗时"),
-        text!("Heap", "堆内存"),
-        text!("Reads", "读取"),
-        text!("Writes", "写入"),
-        text!("Written bytes", "写入字节"),
-        text!("Watches", "监听数"),
-        text!("Ephemeral znodes", "临时 znode"),
-        text!("New sessions", "新会话"),
-        text!("Canary session", "探测会话耗时"),
-    ],
-    roles: [
-        text!("stopped", "已停止"),
-        text!("follows", "Follower"),
-        text!("leads", "Leader"),
-        text!("unknown", "未知"),
-        text!("lags", "落后"),
-        text!("syncs", "同步中"),
-        text!("no leader", "选举中"),
-        text!("down", "宕机"),
-    ],
+    metric: |metric| match metric {
+        Metric::Role => text!("Roles", "角色"),
+        Metric::Latency => text!("Latency", "延迟"),
+        Metric::Outstanding => text!("Outstanding requests", "排队请求"),
+        Metric::Lag => text!("Lag", "落后事务数"),
+        Metric::Connections => text!("Connections", "连接数"),
+        Metric::Znodes => text!("Znodes", "Znode 数"),
+        Metric::Bytes => text!("Data size", "数据量"),
+        Metric::Fsync => text!("Fsync time", "落盘耗时"),
+        Metric::Heap => text!("Heap", "堆内存"),
+        Metric::Reads => text!("Reads", "读取"),
+        Metric::Writes => text!("Writes", "写入"),
+        Metric::WrittenBytes => text!("Written bytes", "写入字节"),
+        Metric::Watches => text!("Watches", "监听数"),
+        Metric::Ephemerals => text!("Ephemeral znodes", "临时 znode"),
+        Metric::NewSessions => text!("New sessions", "新会话"),
+        Metric::Canary => text!("Canary session", "探测会话耗时"),
+    },
+    role: |role| match role {
+        VoterState::Stopped => text!("stopped", "已停止"),
+        VoterState::Follower => text!("follows", "Follower"),
+        VoterState::Leader => text!("leads", "Leader"),
+        VoterState::Unknown | VoterState::Planned => text!("unknown", "未知"),
+        VoterState::Lagging => text!("lags", "落后"),
+        VoterState::Syncing => text!("syncs", "同步中"),
+        VoterState::Electing => text!("no leader", "选举中"),
+        VoterState::Down => text!("down", "宕机"),
+    },
     member: |myid| message!("Member {myid}", "成员 {myid}"),
     about_member: |myid, text| message!("Member {myid}: {text}", "成员 {myid}：{text}"),
     peak: text!("peak", "峰值"),
     yesterday: text!("a day earlier", "前一天"),
     operation: text!("operation", "操作"),
     enlarge: text!("Enlarge", "放大图表"),
-    markers: [text!("other change", "其他变更"), text!("fault or alert", "故障或告警")],
+    marker: |marker| match marker {
+        Marker::Change => text!("other change", "其他变更"),
+        Marker::Fault => text!("fault or alert", "故障或告警"),
+    },
     marked_since: |time| {
         message!(
             "Only events since {time} are marked. Zoom in for earlier ones.",
@@ -95,7 +101,10 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
     all_charts: text!("All charts", "全部图表"),
     charts_unavailable: text!("Charts can't be loaded. Retrying.", "无法加载图表，正在重试。"),
     peaks: |step| message!("Each point is the peak of {step}.", "每个点为 {step}内的峰值。"),
-    path_charts: [text!("Reads by path", "各路径的读取"), text!("Writes by path", "各路径的写入")],
+    path_charts: PathChartTitles {
+        reads: text!("Reads by path", "各路径的读取"),
+        writes: text!("Writes by path", "各路径的写入"),
+    },
     needs_mntr: text!(
         "Latency needs mntr or the AdminServer, and ZooKeeper 3.6 or newer.",
         "延迟数据需要 mntr 或 AdminServer，且 ZooKeeper 版本不低于 3.6。"
@@ -172,7 +181,7 @@ fn event(text: &Messages, event: &Event, at: Timestamp) -> String {
         ),
         Event::Alert { rule, event: change } => (text.alerts.event)(*rule, change),
         Event::Spike { myid, metric, from, to } => {
-            let name = text.timeline.metric(*metric);
+            let name = (text.timeline.metric)(*metric);
             let from = quantity(*metric, *from);
             let to = quantity(*metric, *to);
             message!(

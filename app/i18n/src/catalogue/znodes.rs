@@ -11,6 +11,7 @@ use super::{count, list};
 use crate::{
     Explained,
     number::{self, thousands},
+    znodes::QueueLabels,
     znodes::{ZnodeMessages, was_changed},
 };
 
@@ -80,8 +81,13 @@ pub const ZNODES: ZnodeMessages = ZnodeMessages {
     holder_note: text!("deleted when the session ends", "会话结束时消失"),
     session: text!("Session", "会话"),
     queue: |kind| match kind {
-        QueueKind::Lock => [text!("Lock", "锁"), text!("Holder", "持有者")],
-        QueueKind::Election => [text!("Leader election", "Leader 选举"), text!("Leader", "Leader")],
+        QueueKind::Lock => {
+            QueueLabels { title: text!("Lock", "锁"), first: text!("Holder", "持有者") }
+        }
+        QueueKind::Election => QueueLabels {
+            title: text!("Leader election", "Leader 选举"),
+            first: text!("Leader", "Leader"),
+        },
     },
     waiting: text!("Waiting", "等待中"),
     joined: text!("joined", "加入于"),

@@ -13,9 +13,7 @@ pub struct ClientMessages {
     pub more_znodes: &'static str,
     pub none: &'static str,
     pub none_detail: &'static str,
-    /// The headings: client, sessions, requests and writes per second, waiting, latency, data
-    /// watches, ephemeral znodes, reconnects.
-    pub columns: [&'static str; 9],
+    pub columns: ClientColumns,
     pub watches: &'static str,
     pub own: &'static str,
     pub pods: fn(u64) -> String,
@@ -33,8 +31,7 @@ pub struct ClientMessages {
     pub counted: fn(Timestamp, u64) -> String,
     pub watches_unlisted: fn(&[String]) -> String,
     pub paths: &'static str,
-    /// The headings: path, reads, writes, written bytes.
-    pub path_columns: [&'static str; 4],
+    pub path_columns: PathColumns,
     pub paths_idle: &'static str,
     pub paths_unknown: &'static str,
     /// Takes the number of connections from one address to a member, and its limit.
@@ -58,4 +55,23 @@ pub struct ClientMessages {
     /// Takes the number of znodes that are deleted if the client stops, and its session timeout in
     /// milliseconds.
     pub expiry_note: fn(u64, u32) -> String,
+}
+
+pub struct PathColumns {
+    pub path: &'static str,
+    pub reads: &'static str,
+    pub writes: &'static str,
+    pub written_bytes: &'static str,
+}
+
+pub struct ClientColumns {
+    pub client: &'static str,
+    pub sessions: &'static str,
+    pub requests: &'static str,
+    pub writes: &'static str,
+    pub waiting: &'static str,
+    pub latency: &'static str,
+    pub data_watches: &'static str,
+    pub ephemerals: &'static str,
+    pub reconnects: &'static str,
 }

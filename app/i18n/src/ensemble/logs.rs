@@ -1,14 +1,14 @@
 //! Messages of the page that shows members' logs.
 
-use menagerie_model::{MyId, ensemble::log::KnownLine};
+use menagerie_model::{MyId, ensemble::log::KnownLine, ensemble::log::LogLevel};
 
 pub struct LogMessages {
     pub title: &'static str,
     pub member: &'static str,
     pub all_members: &'static str,
     pub level: &'static str,
-    /// The options of the level filter, in the order of `LogLevel`'s variants.
-    pub levels: [&'static str; 4],
+    /// Labels the option of the filter that shows this level and those above it.
+    pub level_option: fn(LogLevel) -> &'static str,
     pub search: &'static str,
     pub probes: &'static str,
     pub submit: &'static str,

@@ -23,11 +23,10 @@ pub struct WriteMessages {
     pub cut_advice: &'static str,
     pub none: &'static str,
     pub none_detail: &'static str,
-    /// The titles of the tables by path, client and kind, each with the heading of its first
-    /// column.
-    pub tables: [[&'static str; 2]; 3],
-    /// The other headings: writes, bytes.
-    pub columns: [&'static str; 2],
+    pub by_path: TableLabels,
+    pub by_client: TableLabels,
+    pub by_kind: TableLabels,
+    pub columns: CountColumns,
     /// Takes one of a pattern's names.
     pub example: fn(&str) -> String,
     pub other_paths: &'static str,
@@ -38,4 +37,14 @@ pub struct WriteMessages {
     /// Says how many sessions a writer had, and which wrote most.
     pub sessions: fn(&Writer) -> String,
     pub kind: fn(WriteKind) -> &'static str,
+}
+
+pub struct TableLabels {
+    pub title: &'static str,
+    pub first_column: &'static str,
+}
+
+pub struct CountColumns {
+    pub writes: &'static str,
+    pub bytes: &'static str,
 }

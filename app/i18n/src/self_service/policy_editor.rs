@@ -33,8 +33,7 @@ pub struct PolicyEditorMessages {
     pub hint: fn(PolicyField) -> Option<&'static str>,
     pub review: &'static str,
     pub review_title: &'static str,
-    /// The columns of the comparison: the field, and its old and new value.
-    pub columns: [&'static str; 3],
+    pub columns: ComparisonColumns,
     pub overruled: fn(&str) -> String,
     pub unlisted_version: &'static str,
     pub unchanged: &'static str,
@@ -42,4 +41,10 @@ pub struct PolicyEditorMessages {
     pub reason_hint: &'static str,
     pub save: &'static str,
     pub back: &'static str,
+}
+
+pub struct ComparisonColumns {
+    pub setting: &'static str,
+    pub before: &'static str,
+    pub after: &'static str,
 }

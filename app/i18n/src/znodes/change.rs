@@ -83,10 +83,8 @@ pub struct ZnodeChangeMessages {
     /// Names the user who made a change.
     pub by: fn(&str) -> String,
     pub add_login: &'static str,
-    /// The labels of a new digest entry's user, password and permissions.
-    pub login: [&'static str; 3],
-    /// The labels of `cdrwa`, `cdrw` and `r`.
-    pub login_rights: [&'static str; 3],
+    pub login: LoginLabels,
+    pub login_rights: LoginRights,
     pub login_hint: &'static str,
     pub masked_digest_hint: &'static str,
     /// Names a row of an ACL by its number.
@@ -117,4 +115,17 @@ pub struct ZnodeChangeMessages {
     pub done: fn(Option<ZnodeAction>, &str) -> String,
     /// The editor's English phrases, each with its translation.
     pub editor_phrases: &'static [(&'static str, &'static str)],
+}
+
+pub struct LoginRights {
+    pub all: &'static str,
+    pub change: &'static str,
+    pub read: &'static str,
+}
+
+/// The fields of a new digest entry.
+pub struct LoginLabels {
+    pub user: &'static str,
+    pub password: &'static str,
+    pub permissions: &'static str,
 }

@@ -1,6 +1,6 @@
 //! Messages of the page that imports znodes from a file or a backup.
 
-use menagerie_view::backups::restore::BringBackQuery;
+use menagerie_view::{backups::restore::BringBackQuery, znodes::import::ImportPreview};
 
 pub struct ZnodeImportMessages {
     pub open: &'static str,
@@ -24,8 +24,7 @@ pub struct ZnodeImportMessages {
     pub selected_hint: &'static str,
     pub truncated: &'static str,
     pub skipped: fn(&str) -> String,
-    /// Takes the numbers of znodes to create, to replace and to leave unchanged.
-    pub counts: fn([u64; 3]) -> String,
+    pub counts: fn(&ImportPreview) -> String,
     pub conflicts: fn(u64) -> String,
     /// The import button. Takes the number of znodes to write.
     pub import: fn(u64) -> String,

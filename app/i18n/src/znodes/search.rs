@@ -18,9 +18,16 @@ pub struct ZnodeSearchMessages {
     pub no_match: &'static str,
     pub no_match_detail: &'static str,
     pub caption: &'static str,
-    /// The headings: path, match location, size, version, modification time.
-    pub columns: [&'static str; 5],
+    pub columns: HitColumns,
     pub in_name: &'static str,
+}
+
+pub struct HitColumns {
+    pub path: &'static str,
+    pub excerpt: &'static str,
+    pub size: &'static str,
+    pub version: &'static str,
+    pub changed: &'static str,
 }
 
 pub(crate) fn total_if_unfinished(page: &FindPage) -> Option<u64> {

@@ -1,7 +1,7 @@
 //! The sign-in page, a plain form. An error comes back in the URL, but the password never does.
 
 use leptos::prelude::*;
-use menagerie_i18n::Explained;
+use menagerie_i18n::{Explained, access::login::SignInLabels};
 use menagerie_routes as routes;
 use menagerie_routes::FormError;
 
@@ -26,8 +26,11 @@ pub fn Login() -> impl IntoView {
         form_error.with(|error| error.problem.starts_with("sign_in_refused")).then_some("true")
     };
     let is_setup = form_error.with_untracked(|error| !error.setup_secret.is_empty());
-    let [title, password, submit] =
-        if is_setup { text.first_admin } else { [text.title, text.password, text.submit] };
+    let SignInLabels { title, password, submit } = if is_setup {
+        text.first_admin
+    } else {
+        SignInLabels { title: text.title, password: text.password, submit: text.submit }
+    };
     let has_oidc = !is_setup && oidc_name().is_some();
     let autocomplete = if is_setup { "new-password" } else { "current-password" };
     erased(view! {

@@ -87,8 +87,8 @@ fn size_form(page: ExpandPage) -> AnyView {
     };
     let error =
         error.map(|invalid| (messages().problem.field_error)(invalid.field, &invalid.error));
-    let headings = text
-        .columns
+    let columns = &text.columns;
+    let headings = [columns.claim, columns.capacity, columns.storage_class]
         .into_iter()
         .map(|heading| view! { <th scope="col">{heading}</th> })
         .collect_view();

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use menagerie_model::alerts::{Rule, Severity};
 use menagerie_routes as routes;
-use menagerie_view::alerts::list::{AlertQuery, BY_ENSEMBLE, STATES};
+use menagerie_view::alerts::list::{ACKNOWLEDGED, AlertQuery, BY_ENSEMBLE, MUTED, OPEN};
 
 use super::ListState;
 use crate::{
@@ -41,14 +41,18 @@ pub(super) fn filters(state: &ListState, rules: &[(Rule, usize)]) -> AnyView {
     });
     let severities = [Severity::Critical, Severity::Warning]
         .map(|severity| (severity.into_str(), (text.severity)(severity), None));
-    let states: Vec<FacetChoice> =
-        STATES.into_iter().zip(text.states).map(|(key, label)| (key, label, None)).collect();
+    let states = [
+        (OPEN, text.states.open),
+        (ACKNOWLEDGED, text.states.acknowledged),
+        (MUTED, text.states.muted),
+    ]
+    .map(|(key, label)| (key, label, None));
     let rules: Vec<FacetChoice> =
         rules.iter().map(|(rule, count)| (rule.key(), (text.rule)(*rule), Some(*count))).collect();
     let facets = vec![
-        facet(state, text.facets[0], |query| &mut query.severity, &severities),
-        facet(state, text.facets[1], |query| &mut query.state, &states),
-        facet(state, text.facets[2], |query| &mut query.kind, &rules),
+        facet(state, text.facets.severity, |query| &mut query.severity, &severities),
+        facet(state, text.facets.state, |query| &mut query.state, &states),
+        facet(state, text.facets.rule, |query| &mut query.kind, &rules),
     ];
     let clear = query.is_filtered().then(|| {
         let AlertQuery { ensemble, scope, group, .. } = query.clone();

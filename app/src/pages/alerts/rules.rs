@@ -1,6 +1,7 @@
 //! The alert rules in effect for a scope, with the current values if the scope is an ensemble.
 
 use leptos::prelude::*;
+use menagerie_i18n::alerts::RuleColumns;
 use menagerie_model::{
     alerts::{Rule, Severity},
     form_field::Field as FieldName,
@@ -113,7 +114,7 @@ fn state_label(row: &RuleRow) -> Option<&'static str> {
 }
 
 fn group_title(rule: Rule) -> &'static str {
-    let [availability, load, forecasts, own] = messages().alert_rules.groups;
+    let groups = &messages().alert_rules.groups;
     match rule {
         Rule::Epoch
         | Rule::VolumeFills
@@ -123,11 +124,11 @@ fn group_title(rule: Rule) -> &'static str {
         | Rule::ChildList
         | Rule::Counter
         | Rule::Quota
-        | Rule::Growth => forecasts,
-        Rule::BackupOverdue => availability,
-        _ if rule.is_health_rule() => availability,
-        _ if rule.is_ensemble_rule() => load,
-        _ => own,
+        | Rule::Growth => groups.forecasts,
+        Rule::BackupOverdue => groups.availability,
+        _ if rule.is_health_rule() => groups.availability,
+        _ if rule.is_ensemble_rule() => groups.load,
+        _ => groups.menagerie,
     }
 }
 
@@ -145,7 +146,7 @@ fn is_match(row: &RuleRow, list: &ListQuery) -> bool {
 
 fn rule_table(page: &RulesPage, form: &ThresholdForm, list: &ListQuery) -> AnyView {
     let text = &messages().alerts;
-    let [rule, severity, fires, now] = text.columns;
+    let RuleColumns { rule, severity, fires, now } = text.columns;
     let mut matching: Vec<_> = page.rules.iter().filter(|row| is_match(row, list)).collect();
     matching.sort_by_key(|row| {
         page.rules.iter().position(|first| group_title(first.rule) == group_title(row.rule))

@@ -14,11 +14,11 @@ use crate::{
 };
 
 pub fn answers(page: &BackupsPage) -> AnyView {
-    let [protected, times, proven] = messages().protection.questions;
+    let questions = &messages().protection.questions;
     let answers = [
-        (protected, protection(page)),
-        (times, restorable_times(page)),
-        (proven, last_proof(page)),
+        (questions.is_protected, protection(page)),
+        (questions.restorable_times, restorable_times(page)),
+        (questions.last_proof, last_proof(page)),
     ];
     let answers = answers.map(|(question, answer)| {
         view! {

@@ -216,14 +216,14 @@ fn notes(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView {
 
 fn totals(_: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
-    let [_, sessions, requests, _, waiting, _, _, ephemerals, _] = text.columns;
+    let columns = &text.columns;
     let or_dash = |value: Option<String>| value.unwrap_or_else(|| "–".to_owned());
     figures(vec![
-        (sessions, thousands(load.total.sessions)),
-        (requests, or_dash(load.total.rate.map(rate))),
-        (waiting, thousands(load.total.outstanding)),
+        (columns.sessions, thousands(load.total.sessions)),
+        (columns.requests, or_dash(load.total.rate.map(rate))),
+        (columns.waiting, thousands(load.total.outstanding)),
         (text.watches, or_dash(load.watches.total.map(thousands))),
-        (ephemerals, or_dash(load.total.ephemerals.map(thousands))),
+        (columns.ephemerals, or_dash(load.total.ephemerals.map(thousands))),
     ])
 }
 
@@ -278,5 +278,7 @@ fn paths(name: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
             </tr>
         }
     };
-    table::frame(text.paths, &text.path_columns, erased(paths.iter().map(row).collect::<Vec<_>>()))
+    let columns = &text.path_columns;
+    let headings = [columns.path, columns.reads, columns.writes, columns.written_bytes];
+    table::frame(text.paths, &headings, erased(paths.iter().map(row).collect::<Vec<_>>()))
 }

@@ -213,8 +213,7 @@ fn Filters(
         .map(|(pod, myid)| option(pod, &(messages().timeline.about_member)(*myid, pod), &query.pod))
         .collect_view();
     let levels = LogLevel::iter()
-        .zip(text.levels)
-        .map(|(level, label)| option(level.into_str(), label, &query.level))
+        .map(|level| option(level.into_str(), (text.level_option)(level), &query.level))
         .collect_view();
     let download_url = routes::logs_file(&name, &query.within(&window)).to_string();
     let (action, hidden) = form_target(&routes::logs_in(&name, &window.query));

@@ -4,7 +4,10 @@
 use std::time::Duration;
 
 use leptos::{prelude::*, task::spawn_local};
-use menagerie_i18n::number::{bytes, thousands};
+use menagerie_i18n::{
+    ensemble::writes::TableLabels,
+    number::{bytes, thousands},
+};
 use menagerie_model::{
     IntoEnumIterator,
     ensemble::writes::{WriteCount, WriteKind},
@@ -108,9 +111,11 @@ fn body(page: &WritesPage) -> AnyView {
     let text = &messages().writes;
     let total = page.total();
     let tables = if total.writes > 0 {
-        let [writes, written] = text.columns;
-        let totals =
-            figures(vec![(writes, thousands(total.writes)), (written, bytes(total.bytes))]);
+        let columns = &text.columns;
+        let totals = figures(vec![
+            (columns.writes, thousands(total.writes)),
+            (columns.bytes, bytes(total.bytes)),
+        ]);
         erased(view! {
             {totals}
             {paths(page)}
@@ -205,7 +210,7 @@ fn paths(page: &WritesPage) -> Option<AnyView> {
             (erased(text.failed), failed),
         ])
         .collect();
-    (!page.children.is_empty()).then(|| table("by-path", text.tables[0], rows, page))
+    (!page.children.is_empty()).then(|| table("by-path", &text.by_path, rows, page))
 }
 
 fn writers(page: &WritesPage) -> AnyView {
@@ -221,7 +226,7 @@ fn writers(page: &WritesPage) -> AnyView {
     });
     table(
         "by-client",
-        text.tables[1],
+        &text.by_client,
         rows.chain([(erased(text.other_writers), page.other_writers())]).collect(),
         page,
     )
@@ -231,7 +236,7 @@ fn kinds(page: &WritesPage) -> AnyView {
     let text = &messages().writes;
     table(
         "by-kind",
-        text.tables[2],
+        &text.by_kind,
         WriteKind::iter().map(|kind| erased((text.kind)(kind))).zip(page.kinds).collect(),
         page,
     )
@@ -240,7 +245,7 @@ fn kinds(page: &WritesPage) -> AnyView {
 /// Leaves out the rows without writes.
 fn table(
     id: &'static str,
-    [title, first]: [&'static str; 2],
+    labels: &TableLabels,
     rows: Vec<(AnyView, WriteCount)>,
     page: &WritesPage,
 ) -> AnyView {
@@ -255,8 +260,9 @@ fn table(
         }
     };
     let rows: Vec<_> = rows.into_iter().filter(|(_, count)| count.writes > 0).map(to_row).collect();
-    let [writes, written] = messages().writes.columns;
-    let table = frame(title, &[first, writes, written], erased(rows));
+    let title = labels.title;
+    let columns = &messages().writes.columns;
+    let table = frame(title, &[labels.first_column, columns.writes, columns.bytes], erased(rows));
     erased(view! {
         <Panel id title>
             {table}

@@ -74,7 +74,7 @@ pub fn render_choice(page: &MovePage, form: &MoveForm) -> AnyView {
         ),
     });
     erased(view! {
-        <Panel id="move-target" title=text.steps[0]>
+        <Panel id="move-target" title=text.steps.rehearse>
             {choice}
         </Panel>
         {plan}

@@ -39,13 +39,13 @@ pub fn render_stage(status: &MoveStatus) -> AnyView {
 
 pub fn render_steps(status: &MoveStatus) -> AnyView {
     let text = &messages().moves;
-    let steps =
-        [render_rehearsal(status), render_stop(status), render_copy(status), render_switch(status)];
-    let steps = ["move-rehearse", "move-stop", "move-copy", "move-switch"]
-        .into_iter()
-        .zip(text.steps)
-        .zip(steps);
-    let steps = steps.map(|((id, title), step)| {
+    let steps = [
+        ("move-rehearse", text.steps.rehearse, render_rehearsal(status)),
+        ("move-stop", text.steps.stop, render_stop(status)),
+        ("move-copy", text.steps.copy, render_copy(status)),
+        ("move-switch", text.steps.switch, render_switch(status)),
+    ];
+    let steps = steps.into_iter().map(|(id, title, step)| {
         view! {
             <Panel id title>
                 <div class="body stack tight">{step}</div>

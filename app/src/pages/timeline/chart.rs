@@ -29,9 +29,12 @@ pub(super) fn Charts(timeline: PageState) -> impl IntoView {
     let text = &messages().timeline;
     let page = &timeline.page;
     let charts = Metric::charted().filter_map(|metric| chart(&timeline, metric)).collect_view();
-    let by_path = [Metric::Reads, Metric::Writes].into_iter().zip(text.path_charts);
-    let by_path: Vec<AnyView> =
-        by_path.filter_map(|(metric, name)| path_chart(&timeline, metric, name)).collect();
+    let by_path =
+        [(Metric::Reads, text.path_charts.reads), (Metric::Writes, text.path_charts.writes)];
+    let by_path: Vec<AnyView> = by_path
+        .into_iter()
+        .filter_map(|(metric, name)| path_chart(&timeline, metric, name))
+        .collect();
     let has_metric = |metric| page.series.lines_for(metric).next().is_some();
     let mntr_hint =
         (has_metric(Metric::Znodes) && !has_metric(Metric::Latency)).then_some(text.needs_mntr);
@@ -48,7 +51,7 @@ pub(super) fn Charts(timeline: PageState) -> impl IntoView {
             {(!page.yesterday.is_empty()).then(|| legend_item(YESTERDAY, text.yesterday))}
             {(!page.operations.is_empty()).then(|| legend_item(BAND, text.operation))}
             {markers
-                .map(|(marker, class)| legend_item(class, text.markers[marker as usize]))
+                .map(|(marker, class)| legend_item(class, (text.marker)(marker)))
                 .collect_view()}
             <span>
                 {(text
@@ -81,7 +84,7 @@ fn chart(timeline: &PageState, metric: Metric) -> Option<AnyView> {
         label: text.yesterday.to_owned(),
         values: values.clone(),
     }));
-    Some(figure(timeline, text.metric(metric), metric, peak, lines, None))
+    Some(figure(timeline, (text.metric)(metric), metric, peak, lines, None))
 }
 
 /// Renders a line for each of the busiest top-level znodes, and below it their peaks.

@@ -1,7 +1,10 @@
 //! A lane for each member that shows its role over time.
 
 use leptos::prelude::*;
-use menagerie_model::timeline::series::{Line, Metric, ROLES};
+use menagerie_model::{
+    VoterState,
+    timeline::series::{Line, Metric, ROLES},
+};
 
 use super::{PageState, entries::describe};
 use crate::{
@@ -10,24 +13,40 @@ use crate::{
     i18n::messages,
 };
 
-const CLASSES: [&str; ROLES.len()] =
-    ["r-stopped", "r-follows", "r-leads", "r-unknown", "r-lags", "r-syncs", "r-elects", "r-down"];
+const fn class(role: VoterState) -> &'static str {
+    match role {
+        VoterState::Stopped => "r-stopped",
+        VoterState::Follower => "r-follows",
+        VoterState::Leader => "r-leads",
+        VoterState::Unknown | VoterState::Planned => "r-unknown",
+        VoterState::Lagging => "r-lags",
+        VoterState::Syncing => "r-syncs",
+        VoterState::Electing => "r-elects",
+        VoterState::Down => "r-down",
+    }
+}
+
+/// Returns each role with the value that stands for it in a line.
+fn roles() -> impl Iterator<Item = (u32, VoterState)> {
+    (0..).zip(ROLES)
+}
 
 #[component]
 pub(super) fn Roles(timeline: PageState) -> impl IntoView {
     let text = &messages().timeline;
     let lines: Vec<Line> = timeline.page.series.lines_for(Metric::Role).cloned().collect();
-    let had_role = |line: &Line, role: usize| line.values.contains(&Some(role as u32));
-    let legend = (0..ROLES.len())
-        .filter(|role| lines.iter().any(|line| had_role(line, *role)))
-        .map(|role| legend_item(CLASSES[role], text.roles[role]));
+    let legend = roles()
+        .filter(|(value, _)| lines.iter().any(|line| line.values.contains(&Some(*value))))
+        .map(|(_, role)| legend_item(class(role), (text.role)(role)));
     let lane = |line: &Line| {
-        let roles = (0..ROLES.len()).filter(|role| had_role(line, *role));
-        let (labels, paths): (Vec<_>, Vec<_>) = roles
-            .map(|role| {
-                (text.roles[role], (CLASSES[role].to_owned(), bar_path(&line.values, role as u32)))
-            })
-            .unzip();
+        let mut labels = Vec::new();
+        let mut paths = Vec::new();
+        for (value, role) in roles() {
+            if line.values.contains(&Some(value)) {
+                labels.push((text.role)(role));
+                paths.push((class(role).to_owned(), bar_path(&line.values, value)));
+            }
+        }
         let pod = timeline
             .page
             .members
@@ -43,7 +62,7 @@ pub(super) fn Roles(timeline: PageState) -> impl IntoView {
     let state = timeline.clone();
     view! {
         <header>
-            <h2>{text.metric(Metric::Role)}</h2>
+            <h2>{(text.metric)(Metric::Role)}</h2>
             {legend.collect_view()}
             <span class="end dim drag-hint">{text.drag_hint}</span>
         </header>

@@ -76,7 +76,7 @@ fn State(state: PastState, series: Series, at: Timestamp) -> impl IntoView {
         .map(|metric| {
             view! {
                 <th scope="col" class="n">
-                    {text.timeline.metric(*metric)}
+                    {(text.timeline.metric)(*metric)}
                 </th>
             }
         })

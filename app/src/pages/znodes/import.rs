@@ -198,11 +198,12 @@ fn Preview(preview: ImportPreview, action: String, source: &'static str) -> impl
             </form>
         }
     });
+    let counts = (text.counts)(&preview);
     view! {
         <PolicyChecks decision=preview.policy.clone() />
         <Panel id="found" title=text.result>
             <div class="body stack">
-                <p>{(text.counts)([preview.created, preview.replaced, preview.same])}</p>
+                <p>{counts}</p>
                 {conflicts}
                 {(!preview.skipped.is_empty())
                     .then(|| view! { <p>{(text.skipped)(&preview.skipped.join(", "))}</p> })}

@@ -2,7 +2,7 @@
 //! changes.
 
 use leptos::{either::Either, prelude::*};
-use menagerie_i18n::{Explained, number::thousands};
+use menagerie_i18n::{Explained, number::thousands, znodes::QueueLabels};
 use menagerie_model::{
     EnsembleName, Timestamp,
     audit::znode_change::ZnodeChangeRecord,
@@ -136,7 +136,7 @@ pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl Int
 #[component]
 pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl IntoView {
     let text = &messages().znodes;
-    let [title, first] = (text.queue)(queue.kind);
+    let QueueLabels { title, first } = (text.queue)(queue.kind);
     let more = queue.total.saturating_sub(queue.entries.len() as u64);
     let row = move |(index, entry): (usize, QueueEntry)| {
         let href = routes::znode(&name, entry.path.as_str()).to_string();

@@ -2,6 +2,7 @@
 //! stops it. Without scripts, a link leads to the next batch.
 
 use leptos::prelude::*;
+use menagerie_i18n::znodes::search::HitColumns;
 use menagerie_model::{
     EnsembleName, Timestamp,
     znodes::{ZnodePath, escape_invisible},
@@ -193,7 +194,7 @@ fn Hits(results: RwSignal<FindPage>) -> impl IntoView {
                     .into_any();
             }
             let rows = page.hits.iter().map(|hit| hit_row(&page.ensemble, hit, page.read_at)).collect_view();
-            let [path, excerpt, size, version, changed] = text.columns;
+            let HitColumns { path, excerpt, size, version, changed } = text.columns;
             view! {
                 <section class="panel scroll">
                     <table class="tbl">

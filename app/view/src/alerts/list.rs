@@ -10,8 +10,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::alerts::page::AlertRow;
 
-/// The values of [`AlertQuery::state`].
-pub const STATES: [&str; 3] = ["open", "acknowledged", "muted"];
+// The values of `AlertQuery::state`.
+pub const OPEN: &str = "open";
+pub const ACKNOWLEDGED: &str = "acknowledged";
+pub const MUTED: &str = "muted";
+
 /// The value of [`AlertQuery::group`] that groups by ensemble instead of by rule.
 pub const BY_ENSEMBLE: &str = "ensemble";
 
@@ -53,11 +56,10 @@ impl AlertQuery {
     /// Returns whether an alert passes the filters, apart from scope and time.
     pub fn matches(&self, row: &AlertRow) -> bool {
         let alert = &row.alert;
-        let [open, acknowledged, muted] = STATES;
         let state = match (row.muted_until, &alert.acknowledged_by) {
-            (Some(_), _) => muted,
-            (None, Some(_)) => acknowledged,
-            (None, None) => open,
+            (Some(_), _) => MUTED,
+            (None, Some(_)) => ACKNOWLEDGED,
+            (None, None) => OPEN,
         };
         self.matches_values(
             &alert.scope.to_string(),
@@ -70,13 +72,12 @@ impl AlertQuery {
     /// Like [`Self::matches`] for a finding without an alert. It has no rule, and can't have been
     /// acknowledged.
     pub fn matches_finding(&self, name: &EnsembleName, finding: &Finding) -> bool {
-        let [open, ..] = STATES;
         let severity = if finding.severity() <= Health::AtRisk {
             Severity::Critical
         } else {
             Severity::Warning
         };
-        self.matches_values(&name.to_string(), severity, open, "")
+        self.matches_values(&name.to_string(), severity, OPEN, "")
     }
 
     fn matches_values(&self, name: &str, severity: Severity, state: &str, rule: &str) -> bool {

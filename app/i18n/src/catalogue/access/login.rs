@@ -1,15 +1,15 @@
-use crate::{Explained, access::login::LoginMessages};
+use crate::{Explained, access::login::LoginMessages, access::login::SignInLabels};
 
 pub const LOGIN: LoginMessages = LoginMessages {
     title: text!("Sign in", "登录"),
     name: text!("Name", "用户名"),
     password: text!("Password", "密码"),
     submit: text!("Sign in", "登录"),
-    first_admin: [
-        text!("Create the first administrator", "创建首位管理员"),
-        text!("Password, at least 12 characters", "密码，至少 12 个字符"),
-        text!("Create and sign in", "创建并登录"),
-    ],
+    first_admin: SignInLabels {
+        title: text!("Create the first administrator", "创建首位管理员"),
+        password: text!("Password, at least 12 characters", "密码，至少 12 个字符"),
+        submit: text!("Create and sign in", "创建并登录"),
+    },
     choose_password: Explained {
         title: text!("Choose your own password", "设置你自己的密码"),
         detail: text!(

@@ -9,14 +9,20 @@ use menagerie_model::{
 };
 
 use super::super::COMMA;
-use crate::actions::expand_volumes::ExpandVolumesMessages;
+use crate::{
+    actions::expand_volumes::ClaimColumns, actions::expand_volumes::ExpandVolumesMessages,
+};
 
 pub const EXPAND_VOLUMES: ExpandVolumesMessages = ExpandVolumesMessages {
     purpose: |purpose| match purpose {
         VolumePurpose::Data => text!("Data volumes", "数据卷"),
         VolumePurpose::Log => text!("Transaction log volumes", "事务日志卷"),
     },
-    columns: [text!("Claim", "卷声明"), text!("Capacity", "容量"), text!("StorageClass", "存储类")],
+    columns: ClaimColumns {
+        claim: text!("Claim", "卷声明"),
+        capacity: text!("Capacity", "容量"),
+        storage_class: text!("StorageClass", "存储类"),
+    },
     unavailable: text!("not bound, or being deleted", "未绑定或正在删除"),
     growing: |capacity, requested| {
         message!("{capacity}, growing to {requested}", "{capacity}，正在扩容到 {requested}")

@@ -4,7 +4,10 @@ use menagerie_model::{
 };
 
 use super::super::COMMA;
-use crate::actions::security::SecurityMessages;
+use crate::{
+    actions::security::ClientColumns, actions::security::SecurityMessages,
+    actions::security::UserColumns,
+};
 
 pub const SECURITY: SecurityMessages = SecurityMessages {
     label,
@@ -87,18 +90,21 @@ pub const SECURITY: SecurityMessages = SecurityMessages {
         message!("The clients of {members} are unknown.", "无法获知 {members} 上的客户端。")
     },
     all_clients: text!("All clients", "全部客户端"),
-    client_columns: [text!("Client", "客户端"), text!("Sessions", "会话数")],
+    client_columns: ClientColumns {
+        client: text!("Client", "客户端"),
+        sessions: text!("Sessions", "会话数"),
+    },
     users: text!("Users and passwords", "用户与密码"),
     no_own_users: text!("None for applications", "没有供应用使用的用户"),
     users_note: text!(
         "both passwords work until you retire the old one",
         "停用旧密码之前，新旧密码均有效"
     ),
-    user_columns: [
-        text!("User", "用户"),
-        text!("Login and Secret", "登录名与 Secret"),
-        text!("Actions", "操作"),
-    ],
+    user_columns: UserColumns {
+        user: text!("User", "用户"),
+        logins: text!("Login and Secret", "登录名与 Secret"),
+        buttons: text!("Actions", "操作"),
+    },
     super_user_note: text!(
         "With Menagerie's and the members' passwords",
         "连同 Menagerie 和成员的密码"

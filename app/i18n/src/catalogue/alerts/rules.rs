@@ -1,12 +1,12 @@
-use crate::alerts::rules::RuleMessages;
+use crate::{alerts::rules::GroupTitles, alerts::rules::RuleMessages};
 
 pub const ALERT_RULES: RuleMessages = RuleMessages {
-    groups: [
-        text!("Availability", "可用性"),
-        text!("Load and resources", "负载与资源"),
-        text!("Forecasts", "预测"),
-        text!("Menagerie and its connections", "Menagerie 及其连接"),
-    ],
+    groups: GroupTitles {
+        availability: text!("Availability", "可用性"),
+        load: text!("Load and resources", "负载与资源"),
+        forecasts: text!("Forecasts", "预测"),
+        menagerie: text!("Menagerie and its connections", "Menagerie 及其连接"),
+    },
     filter: text!("Rule, severity or state", "规则、级别或状态"),
     changed: text!("Changed", "已修改"),
     off: text!("Off", "已关闭"),

@@ -4,6 +4,7 @@ use menagerie_view::backups::protection::Protection;
 use super::super::{SPACE, count};
 use crate::{
     Explained,
+    backups::protection::Questions,
     backups::{format_period, protection::ProtectionMessages},
 };
 
@@ -13,11 +14,11 @@ pub const PROTECTION: ProtectionMessages = ProtectionMessages {
         BackupMode::Continuous => text!("Backups and shipped logs", "备份并归档日志"),
     },
     coverage,
-    questions: [
-        text!("Is it protected?", "是否受到保护？"),
-        text!("To which times can I go back?", "可以回到哪些时间？"),
-        text!("When was that last proven?", "最近一次验证是什么时候？"),
-    ],
+    questions: Questions {
+        is_protected: text!("Is it protected?", "是否受到保护？"),
+        restorable_times: text!("To which times can I go back?", "可以回到哪些时间？"),
+        last_proof: text!("When was that last proven?", "最近一次验证是什么时候？"),
+    },
     protection: |protection| match protection {
         Protection::Off => Explained {
             title: text!("No", "否"),

@@ -1,7 +1,10 @@
 use menagerie_model::{ensemble::client::KnownClient, znodes::escape_invisible};
 
 use super::super::{count, list};
-use crate::{ensemble::clients::ClientMessages, number::thousands};
+use crate::{
+    ensemble::clients::ClientColumns, ensemble::clients::ClientMessages,
+    ensemble::clients::PathColumns, number::thousands,
+};
 
 pub const CLIENTS: ClientMessages = ClientMessages {
     title: text!("Clients", "客户端"),
@@ -30,17 +33,17 @@ pub const CLIENTS: ClientMessages = ClientMessages {
     more_znodes: text!("Filter by path to find the others.", "按路径筛选可找到其余 znode。"),
     none: text!("No clients", "没有客户端"),
     none_detail: text!("Nothing is connected to this ensemble right now.", "目前没有任何连接。"),
-    columns: [
-        text!("Client", "客户端"),
-        text!("Sessions", "会话数"),
-        text!("Requests", "请求速率"),
-        text!("Writes", "写入速率"),
-        text!("Waiting", "等待"),
-        text!("Latency", "延迟"),
-        text!("Data watches", "数据监听"),
-        text!("Ephemeral znodes", "临时 znode"),
-        text!("Reconnects", "重连"),
-    ],
+    columns: ClientColumns {
+        client: text!("Client", "客户端"),
+        sessions: text!("Sessions", "会话数"),
+        requests: text!("Requests", "请求速率"),
+        writes: text!("Writes", "写入速率"),
+        waiting: text!("Waiting", "等待"),
+        latency: text!("Latency", "延迟"),
+        data_watches: text!("Data watches", "数据监听"),
+        ephemerals: text!("Ephemeral znodes", "临时 znode"),
+        reconnects: text!("Reconnects", "重连"),
+    },
     watches: text!("Watches", "监听数"),
     own: text!("Its own sessions, which aren't in the totals", "它自己的会话，不计入合计"),
     pods: |n| count!(n, ["pod", "pods"], ["个 Pod"]),
@@ -89,12 +92,12 @@ pub const CLIENTS: ClientMessages = ClientMessages {
         )
     },
     paths: text!("Busiest paths", "最繁忙的路径"),
-    path_columns: [
-        text!("Path", "路径"),
-        text!("Reads", "读取"),
-        text!("Writes", "写入"),
-        text!("Written", "写入字节"),
-    ],
+    path_columns: PathColumns {
+        path: text!("Path", "路径"),
+        reads: text!("Reads", "读取"),
+        writes: text!("Writes", "写入"),
+        written_bytes: text!("Written", "写入字节"),
+    },
     paths_idle: text!(
         "No top-level znode that you may read is in use right now.",
         "你有权读取的顶层 znode 目前都没有被访问。"

@@ -1,4 +1,4 @@
-use menagerie_model::{MyId, ensemble::log::KnownLine};
+use menagerie_model::{MyId, ensemble::log::KnownLine, ensemble::log::LogLevel};
 
 use super::server_fault;
 use crate::ensemble::logs::LogMessages;
@@ -8,12 +8,12 @@ pub const LOGS: LogMessages = LogMessages {
     member: text!("Member", "成员"),
     all_members: text!("All members", "全部成员"),
     level: text!("Level", "级别"),
-    levels: [
-        text!("All levels", "全部级别"),
-        text!("Info and above", "信息及以上"),
-        text!("Warnings and errors", "警告和错误"),
-        text!("Errors", "仅错误"),
-    ],
+    level_option: |level| match level {
+        LogLevel::Debug => text!("All levels", "全部级别"),
+        LogLevel::Info => text!("Info and above", "信息及以上"),
+        LogLevel::Warn => text!("Warnings and errors", "警告和错误"),
+        LogLevel::Error => text!("Errors", "仅错误"),
+    },
     search: text!("Search the logs", "搜索日志"),
     probes: text!("Include health checks", "包含健康检查"),
     submit: text!("Filter", "筛选"),

@@ -5,7 +5,10 @@ use menagerie_model::{
 use menagerie_view::ensemble::writes::{WriteSource, Writer};
 
 use super::clients::known_client;
-use crate::{ensemble::writes::WriteMessages, number::thousands};
+use crate::{
+    ensemble::writes::CountColumns, ensemble::writes::TableLabels, ensemble::writes::WriteMessages,
+    number::thousands,
+};
 
 pub const WRITES: WriteMessages = WriteMessages {
     title: text!("Writes", "写入"),
@@ -68,12 +71,20 @@ pub const WRITES: WriteMessages = WriteMessages {
         "The logs that were read have none here that you may see.",
         "已读取的日志中，此处没有你有权查看的写入。"
     ),
-    tables: [
-        [text!("By path", "按路径"), text!("Path", "路径")],
-        [text!("By client", "按客户端"), text!("Client", "客户端")],
-        [text!("By kind", "按类型"), text!("Kind", "类型")],
-    ],
-    columns: [text!("Writes", "写入次数"), text!("Written", "写入字节")],
+    by_path: TableLabels {
+        title: text!("By path", "按路径"), first_column: text!("Path", "路径")
+    },
+    by_client: TableLabels {
+        title: text!("By client", "按客户端"),
+        first_column: text!("Client", "客户端"),
+    },
+    by_kind: TableLabels {
+        title: text!("By kind", "按类型"), first_column: text!("Kind", "类型")
+    },
+    columns: CountColumns {
+        writes: text!("Writes", "写入次数"),
+        bytes: text!("Written", "写入字节"),
+    },
     example: |name| message!("many names, such as {name}", "多个名称，例如 {name}"),
     other_paths: text!("This znode, and children that aren't listed", "此 znode 及未列出的子节点"),
     failed: text!(

@@ -19,7 +19,7 @@ use super::super::{
 use crate::{self_service::policy::PolicyMessages, to_strings};
 
 pub const POLICY: PolicyMessages = PolicyMessages {
-    action: |action| action_names(action)[0],
+    action: |action| action_names(action).label,
     rule: |rule| match rule {
         Rule::Free => text!("Free", "无需审批"),
         Rule::NeedsApproval => text!("Needs approval", "需要审批"),
@@ -76,43 +76,73 @@ pub const POLICY: PolicyMessages = PolicyMessages {
     effects,
 };
 
-/// Returns an action's label, and its name within a sentence.
-const fn action_names(action: PolicyAction) -> [&'static str; 2] {
+struct ActionNames {
+    label: &'static str,
+    in_sentence: &'static str,
+}
+
+const fn action_names(action: PolicyAction) -> ActionNames {
     match action {
-        PolicyAction::Create => [text!("Create", "创建集群"), text!("new ensembles", "创建集群")],
-        PolicyAction::CustomSize => {
-            [text!("Custom size", "自定义规格"), text!("custom sizes", "自定义规格")]
-        }
-        PolicyAction::Scale => [text!("Scale", "扩缩容"), text!("scaling", "扩缩容")],
-        PolicyAction::Restart => [text!("Restart", "重启"), text!("restarts", "重启")],
-        PolicyAction::Configure => {
-            [text!("Configure", "修改配置"), text!("configuration changes", "修改配置")]
-        }
-        PolicyAction::PodTemplate => {
-            [text!("Pod template", "修改 Pod 模板"), text!("pod template changes", "修改 Pod 模板")]
-        }
-        PolicyAction::Upgrade => [text!("Upgrade", "升级"), text!("upgrades", "升级")],
-        PolicyAction::Stop => [text!("Stop", "停止集群"), text!("stopping ensembles", "停止集群")],
-        PolicyAction::Start => {
-            [text!("Start", "启动集群"), text!("starting ensembles", "启动集群")]
-        }
-        PolicyAction::Repair => [text!("Repair", "修复"), text!("repairs", "修复")],
-        PolicyAction::Replace => {
-            [text!("Replace member", "替换成员"), text!("replacing members", "替换成员")]
-        }
-        PolicyAction::Delete => [
-            text!("Delete", "删除集群和卷"),
-            text!("deleting ensembles and volumes", "删除集群和卷"),
-        ],
-        PolicyAction::ZnodeWrite => {
-            [text!("Write znodes", "写入 znode"), text!("writing znodes", "写入 znode")]
-        }
-        PolicyAction::ZnodeDelete => {
-            [text!("Delete znodes", "删除 znode"), text!("deleting znodes", "删除 znode")]
-        }
-        PolicyAction::Restore => {
-            [text!("Restore backup", "恢复备份"), text!("restoring backups", "恢复备份")]
-        }
+        PolicyAction::Create => ActionNames {
+            label: text!("Create", "创建集群"),
+            in_sentence: text!("new ensembles", "创建集群"),
+        },
+        PolicyAction::CustomSize => ActionNames {
+            label: text!("Custom size", "自定义规格"),
+            in_sentence: text!("custom sizes", "自定义规格"),
+        },
+        PolicyAction::Scale => ActionNames {
+            label: text!("Scale", "扩缩容"),
+            in_sentence: text!("scaling", "扩缩容"),
+        },
+        PolicyAction::Restart => ActionNames {
+            label: text!("Restart", "重启"),
+            in_sentence: text!("restarts", "重启"),
+        },
+        PolicyAction::Configure => ActionNames {
+            label: text!("Configure", "修改配置"),
+            in_sentence: text!("configuration changes", "修改配置"),
+        },
+        PolicyAction::PodTemplate => ActionNames {
+            label: text!("Pod template", "修改 Pod 模板"),
+            in_sentence: text!("pod template changes", "修改 Pod 模板"),
+        },
+        PolicyAction::Upgrade => ActionNames {
+            label: text!("Upgrade", "升级"),
+            in_sentence: text!("upgrades", "升级"),
+        },
+        PolicyAction::Stop => ActionNames {
+            label: text!("Stop", "停止集群"),
+            in_sentence: text!("stopping ensembles", "停止集群"),
+        },
+        PolicyAction::Start => ActionNames {
+            label: text!("Start", "启动集群"),
+            in_sentence: text!("starting ensembles", "启动集群"),
+        },
+        PolicyAction::Repair => ActionNames {
+            label: text!("Repair", "修复"),
+            in_sentence: text!("repairs", "修复"),
+        },
+        PolicyAction::Replace => ActionNames {
+            label: text!("Replace member", "替换成员"),
+            in_sentence: text!("replacing members", "替换成员"),
+        },
+        PolicyAction::Delete => ActionNames {
+            label: text!("Delete", "删除集群和卷"),
+            in_sentence: text!("deleting ensembles and volumes", "删除集群和卷"),
+        },
+        PolicyAction::ZnodeWrite => ActionNames {
+            label: text!("Write znodes", "写入 znode"),
+            in_sentence: text!("writing znodes", "写入 znode"),
+        },
+        PolicyAction::ZnodeDelete => ActionNames {
+            label: text!("Delete znodes", "删除 znode"),
+            in_sentence: text!("deleting znodes", "删除 znode"),
+        },
+        PolicyAction::Restore => ActionNames {
+            label: text!("Restore backup", "恢复备份"),
+            in_sentence: text!("restoring backups", "恢复备份"),
+        },
     }
 }
 
@@ -139,7 +169,7 @@ fn check(check: &PolicyCheck) -> String {
         }
     };
     match &check.fact {
-        PolicyFact::Action { action } => ruling(action_names(*action)[1]),
+        PolicyFact::Action { action } => ruling(action_names(*action).in_sentence),
         PolicyFact::RestartsMembers => {
             ruling(text!("changes that restart or stop members", "执行会重启或停止成员的变更"))
         }

@@ -2,7 +2,10 @@
 
 use menagerie_model::self_service::policy::PolicyField;
 
-use crate::{Explained, self_service::policy_editor::PolicyEditorMessages};
+use crate::{
+    Explained, self_service::policy_editor::ComparisonColumns,
+    self_service::policy_editor::PolicyEditorMessages,
+};
 
 pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
     title: text!("Policies", "策略"),
@@ -87,7 +90,11 @@ pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
     hint,
     review: text!("Review", "预览"),
     review_title: text!("What would change", "将发生的变化"),
-    columns: [text!("Setting", "设置"), text!("Before", "之前"), text!("After", "之后")],
+    columns: ComparisonColumns {
+        setting: text!("Setting", "设置"),
+        before: text!("Before", "之前"),
+        after: text!("After", "之后"),
+    },
     overruled: |rule| {
         message!("A wider policy is stricter: {rule}", "更大范围的策略更严格：{rule}")
     },

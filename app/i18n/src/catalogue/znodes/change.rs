@@ -15,6 +15,8 @@ use super::super::{count, problem::field::path_error};
 use crate::{
     Explained,
     number::{bytes, thousands},
+    znodes::change::LoginLabels,
+    znodes::change::LoginRights,
     znodes::change::ZnodeChangeMessages,
 };
 
@@ -278,12 +280,16 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
     undone: text!("undone", "已撤销"),
     by: |name| message!("by {name}", "操作人 {name}"),
     add_login: text!("Add a user with a password", "添加带密码的用户"),
-    login: [text!("User", "用户名"), text!("Password", "密码"), text!("Permissions", "权限")],
-    login_rights: [
-        text!("All", "全部"),
-        text!("Read and change", "读取和修改"),
-        text!("Read", "只读"),
-    ],
+    login: LoginLabels {
+        user: text!("User", "用户名"),
+        password: text!("Password", "密码"),
+        permissions: text!("Permissions", "权限"),
+    },
+    login_rights: LoginRights {
+        all: text!("All", "全部"),
+        change: text!("Read and change", "读取和修改"),
+        read: text!("Read", "只读"),
+    },
     login_hint: text!(
         "Only its SHA-1 hash is stored, in the ACL. Other entries stay, so remove world:anyone to \
          keep others out.",

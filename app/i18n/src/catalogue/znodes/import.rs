@@ -1,5 +1,6 @@
 use menagerie_model::znodes::change::ImportFileError;
 use menagerie_model::znodes::escape_invisible;
+use menagerie_view::znodes::import::ImportPreview;
 
 use super::super::count;
 use crate::{number::bytes, znodes::import::ZnodeImportMessages};
@@ -69,7 +70,7 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
             "以下路径由 ZooKeeper 自己保留，已略过：{paths}"
         )
     },
-    counts: |[created, replaced, unchanged]| {
+    counts: |&ImportPreview { created, replaced, same: unchanged, .. }| {
         message!(
             "{} to create, {replaced} to replace, {unchanged} unchanged.",
             "新建 {}，替换 {replaced} 个，{unchanged} 个相同。",

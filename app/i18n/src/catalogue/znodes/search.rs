@@ -3,6 +3,7 @@ use menagerie_view::znodes::search::FindPage;
 use super::super::count;
 use crate::{
     number::thousands,
+    znodes::search::HitColumns,
     znodes::search::{ZnodeSearchMessages, total_if_unfinished},
 };
 
@@ -34,13 +35,13 @@ pub const ZNODE_SEARCH: ZnodeSearchMessages = ZnodeSearchMessages {
         "没有名称包含此文本，数据的前 64 kB 中也没有。"
     ),
     caption: text!("Znodes found, in tree order", "找到的 znode，按目录树顺序"),
-    columns: [
-        text!("Path", "路径"),
-        text!("Found in", "匹配位置"),
-        text!("Size", "大小"),
-        text!("Version", "版本"),
-        text!("Changed", "修改时间"),
-    ],
+    columns: HitColumns {
+        path: text!("Path", "路径"),
+        excerpt: text!("Found in", "匹配位置"),
+        size: text!("Size", "大小"),
+        version: text!("Version", "版本"),
+        changed: text!("Changed", "修改时间"),
+    },
     in_name: text!("name", "名称"),
 };
 

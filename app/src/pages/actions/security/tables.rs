@@ -18,6 +18,7 @@ use crate::{
 
 pub fn users(name: &EnsembleName, security: &Security) -> AnyView {
     let text = &messages().security;
+    let columns = &text.user_columns;
     let users = security
         .users
         .iter()
@@ -28,7 +29,7 @@ pub fn users(name: &EnsembleName, security: &Security) -> AnyView {
         <Panel id="users" title=text.users note=text.users_note>
             <table class="tbl wrapping" aria-labelledby="users">
                 <thead>
-                    <tr>{headings(&text.user_columns)}</tr>
+                    <tr>{headings(&[columns.user, columns.logins, columns.buttons])}</tr>
                 </thead>
                 <tbody>{rows}</tbody>
             </table>
@@ -86,6 +87,7 @@ fn user_row(name: &EnsembleName, user: &str, passwords: &Overlap<Generation>) ->
 /// Lists the sessions by workload, because that is what has to be reconfigured.
 pub fn plaintext_clients(name: &EnsembleName, clients: &Clients) -> AnyView {
     let text = &messages().security;
+    let columns = &text.client_columns;
     let mut sessions: BTreeMap<String, u32> = BTreeMap::new();
     let mut unknown = clients.unreachable.clone();
     for session in &clients.sessions {
@@ -118,7 +120,7 @@ pub fn plaintext_clients(name: &EnsembleName, clients: &Clients) -> AnyView {
         view! {
             <table class="tbl wrapping" aria-labelledby="plaintext-clients">
                 <thead>
-                    <tr>{headings(&text.client_columns)}</tr>
+                    <tr>{headings(&[columns.client, columns.sessions])}</tr>
                 </thead>
                 <tbody>{rows.collect_view()}</tbody>
             </table>

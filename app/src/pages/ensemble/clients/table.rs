@@ -54,7 +54,19 @@ pub fn client_table(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -
         }
     }
     rows.extend(more_row("workload", load.more_workloads));
-    frame(text.caption, &text.columns, erased(rows))
+    let columns = &text.columns;
+    let headings = [
+        columns.client,
+        columns.sessions,
+        columns.requests,
+        columns.writes,
+        columns.waiting,
+        columns.latency,
+        columns.data_watches,
+        columns.ephemerals,
+        columns.reconnects,
+    ];
+    frame(text.caption, &headings, erased(rows))
 }
 
 fn workload_row(

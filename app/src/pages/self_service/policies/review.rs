@@ -2,7 +2,7 @@
 //! what was reviewed is saved.
 
 use leptos::prelude::*;
-use menagerie_i18n::Explained;
+use menagerie_i18n::{Explained, self_service::policy_editor::ComparisonColumns};
 use menagerie_model::{error::AppError, form_field::Field};
 use menagerie_routes::{self as routes, Href};
 use menagerie_view::self_service::{policy_form::FormState, policy_preview::PolicyPreview};
@@ -103,8 +103,8 @@ fn comparison(preview: &PolicyPreview) -> Option<AnyView> {
         )
     });
     let rows: Vec<_> = fields.chain(rules).collect();
-    let columns = editor_text
-        .columns
+    let ComparisonColumns { setting, before, after } = editor_text.columns;
+    let columns = [setting, before, after]
         .into_iter()
         .map(|label| view! { <th scope="col">{label}</th> })
         .collect_view();

@@ -2,6 +2,7 @@
 //! user started from.
 
 use leptos::{either::EitherOf6, prelude::*};
+use menagerie_i18n::znodes::change::LoginLabels;
 use menagerie_model::{
     IntoEnumIterator,
     form_field::Field as FieldName,
@@ -244,10 +245,11 @@ pub fn action_fields(
 /// hash.
 fn login_fields() -> AnyView {
     let text = &messages().znode_change;
-    let [user, password, permissions] = text.login;
-    let choices = ["cdrwa", "cdrw", "r"].into_iter().zip(text.login_rights);
+    let LoginLabels { user, password, permissions } = text.login;
+    let rights = &text.login_rights;
+    let choices = [("cdrwa", rights.all), ("cdrw", rights.change), ("r", rights.read)];
     let choices: Vec<Choice> =
-        choices.map(|(value, label)| Choice { value: value.into(), label: label.into() }).collect();
+        choices.map(|(value, label)| Choice { value: value.into(), label: label.into() }).into();
     erased(view! {
         <details class="submit-option acl-login">
             <summary>
