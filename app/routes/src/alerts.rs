@@ -26,9 +26,10 @@ pub fn ensemble_alerts(name: &EnsembleName, time: &TimeQuery) -> Href {
 
 /// Links to filtered alerts, on the fleet's page or an ensemble's tab.
 pub fn alerts_with(list: &AlertQuery) -> Href {
-    let path = list
-        .ensemble_name()
-        .map_or_else(|| "/problems".into(), |name| ensemble_path(&name, "/alerts"));
+    let path = match list.ensemble_name() {
+        Some(name) => ensemble_path(&name, "/alerts"),
+        None => "/problems".into(),
+    };
     Href(path).with_params(&query::encode(&AlertQuery { ensemble: String::new(), ..list.clone() }))
 }
 

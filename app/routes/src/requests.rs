@@ -13,10 +13,11 @@ use super::{Href, encode_segment, ensemble_path, query};
 
 /// Links to the changes of one ensemble, or of all.
 pub fn changes(ensemble: Option<&EnsembleName>, query: &ChangesQuery) -> Href {
-    Href(
-        ensemble.map_or_else(|| "/changes".into(), |name| ensemble_path(name, "/changes"))
-            + &query::suffix(query),
-    )
+    let path = match ensemble {
+        Some(name) => ensemble_path(name, "/changes"),
+        None => "/changes".into(),
+    };
+    Href(path + &query::suffix(query))
 }
 
 pub fn requests(query: &RequestQuery) -> Href {

@@ -42,8 +42,9 @@ pub fn Differences(
 /// Renders a row. A znode that is missing from the source can't be copied, so it has no checkbox.
 fn difference_row(row: Difference, can_copy: bool) -> impl IntoView {
     let text = &messages().znode_compare;
-    let size = |bytes: Option<u64>| {
-        bytes.map_or_else(|| text.missing.to_owned(), |bytes| (messages().znodes.bytes)(bytes))
+    let size = |bytes: Option<u64>| match bytes {
+        Some(bytes) => (messages().znodes.bytes)(bytes),
+        None => text.missing.to_owned(),
     };
     let path = if row.relative_path.is_empty() {
         "/".to_owned()

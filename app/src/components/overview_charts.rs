@@ -72,8 +72,10 @@ fn chart(series: Option<&Series>, metric: Metric) -> AnyView {
         .zip(peak)
         .map(|(series, peak)| member_paths(series, metric, axis_max(peak)))
         .unwrap_or_default();
-    let readout =
-        peak.map_or_else(|| "–".into(), |peak| format!("{} {}", text.peak, quantity(metric, peak)));
+    let readout = match peak {
+        Some(peak) => format!("{} {}", text.peak, quantity(metric, peak)),
+        None => "–".into(),
+    };
     let view_box = format!("0 0 {} 100", series.map_or(1, |series| series.points));
     erased(view! {
         <figure>

@@ -93,10 +93,10 @@ fn crumbs_for(path: &str) -> Vec<Crumb> {
         ["views"] => vec![fleet(), last(messages().fleet.views.title)],
         ["objects"] => vec![fleet(), last(messages().objects.title)],
         ["objects", _, _, name, action] => {
-            let title = action.parse::<ObjectAction>().ok().map_or_else(
-                || text.not_found.into(),
-                |action| (messages().objects.action_title)(action, name),
-            );
+            let title = match action.parse::<ObjectAction>() {
+                Ok(action) => (messages().objects.action_title)(action, name),
+                Err(_) => text.not_found.into(),
+            };
             vec![
                 Crumb(messages().objects.title.into(), Some(routes::objects().to_string())),
                 last(&title),

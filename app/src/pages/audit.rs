@@ -42,7 +42,10 @@ pub fn EnsembleAudit() -> impl IntoView {
 /// Links to this list, without leaving an ensemble's frame.
 fn list_url(query: &AuditQuery) -> routes::Href {
     let name = use_frame().and_then(|frame| frame.name.try_get_untracked());
-    name.map_or_else(|| routes::audit(query), |name| routes::ensemble_audit(&name, query))
+    match name {
+        Some(name) => routes::ensemble_audit(&name, query),
+        None => routes::audit(query),
+    }
 }
 
 #[component]
@@ -50,11 +53,9 @@ fn AuditLog() -> impl IntoView {
     let text = &messages().audit;
     let query = use_query::<AuditQuery>();
     let frame = use_frame();
-    let scoped = move || {
-        frame.map_or_else(
-            || query.get(),
-            |frame| AuditQuery { ensemble: frame.filter(), ..query.get() },
-        )
+    let scoped = move || match frame {
+        Some(frame) => AuditQuery { ensemble: frame.filter(), ..query.get() },
+        None => query.get(),
     };
     let page = server_fns::page_resource(scoped, server_fns::list_audit);
     subscribe_layout();
@@ -230,8 +231,10 @@ fn Toolbar(query: AuditQuery, can_check: bool, now: Timestamp) -> impl IntoView 
             </a>
         }
     });
-    let ensemble =
-        use_frame().map_or_else(|| query.ensemble.clone(), |frame| untrack(|| frame.filter()));
+    let ensemble = match use_frame() {
+        Some(frame) => untrack(|| frame.filter()),
+        None => query.ensemble.clone(),
+    };
     let query = AuditQuery { ensemble, ..query };
     let export_link = |kind, label| {
         view! {

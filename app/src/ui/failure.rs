@@ -24,7 +24,10 @@ impl RenderError for AppError {
 
 impl RenderError for RawError {
     async fn render(self) -> AnyView {
-        load_error_renderer().await.map_or_else(|| erased(NotLoaded()), |render| render(&self))
+        match load_error_renderer().await {
+            Some(render) => render(&self),
+            None => erased(NotLoaded()),
+        }
     }
 }
 

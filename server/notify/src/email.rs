@@ -148,8 +148,10 @@ async fn deliver(
 
 fn build_mail(message: &Message<'_>) -> Option<lettre::Message> {
     let text = &message.messages().alerts;
-    let title =
-        message.summaries().next().map_or_else(|| text.test_message.into(), |first| first.title);
+    let title = match message.summaries().next() {
+        Some(first) => first.title,
+        None => text.test_message.into(),
+    };
     let subject = match message.alerts().len() {
         0 | 1 => title,
         count => format!("{title} {}", (text.and_more)(count as u64 - 1)),

@@ -66,10 +66,10 @@ pub(super) async fn send(
 /// Returns the secret's bytes, or its Base64 content after a `whsec_` prefix. `None` if that
 /// content is invalid.
 pub fn signing_key(secret: &str) -> Option<Vec<u8>> {
-    secret
-        .strip_prefix("whsec_")
-        .map_or_else(|| Ok(secret.into()), |encoded| STANDARD.decode(encoded))
-        .ok()
+    match secret.strip_prefix("whsec_") {
+        Some(encoded) => STANDARD.decode(encoded).ok(),
+        None => Some(secret.into()),
+    }
 }
 
 fn sign(secret: &str, payload: &str) -> Option<String> {

@@ -64,8 +64,9 @@ pub fn router(state: &AppState) -> Router<AppState> {
 /// Detects which scripts are available. Logs a warning if there are none: pages then work, but
 /// without live updates.
 pub fn find_scripts(site_root: Option<&Path>) -> Scripts {
-    let has = |file: &str| {
-        site_root.map_or_else(|| embedded::contains(file), |root| root.join(file).is_file())
+    let has = |file: &str| match site_root {
+        Some(root) => root.join(file).is_file(),
+        None => embedded::contains(file),
     };
     let Some(missing) = SCRIPTS.into_iter().find(|file| !has(file)) else {
         return if has("pkg/parts.js") { Scripts::Split } else { Scripts::Single };

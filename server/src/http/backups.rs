@@ -160,11 +160,10 @@ pub(crate) async fn take_snapshot(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
 ) -> Response {
-    services
-        .backups()
-        .take_snapshot(&cx, &name)
-        .await
-        .map_or_else(|error| redirect(Err(error), &cx, &routes::backups(&name)), attachment)
+    match services.backups().take_snapshot(&cx, &name).await {
+        Ok(snapshot) => attachment(snapshot),
+        Err(error) => redirect(Err(error), &cx, &routes::backups(&name)),
+    }
 }
 
 /// The schedule form, with the number of stored backups whose removal the user has confirmed.

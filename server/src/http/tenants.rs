@@ -33,15 +33,12 @@ pub(crate) async fn create(
             .submit_change(&cx, services.tenants().plan_creation(&cx, &form).await?, &reason)
             .await
     };
-    let url = next_page(Box::pin(submitted).await).map_or_else(
-        |error| {
-            submit.append_to(
-                routes::tenants::new(&form)
-                    .with_problem(&problem::log(error, &cx.request_id), &reason),
-            )
-        },
-        |href| href.to_string(),
-    );
+    let url = match next_page(Box::pin(submitted).await) {
+        Ok(href) => href.to_string(),
+        Err(error) => submit.append_to(
+            routes::tenants::new(&form).with_problem(&problem::log(error, &cx.request_id), &reason),
+        ),
+    };
     Redirect::to(&url).into_response()
 }
 
@@ -75,15 +72,13 @@ pub(crate) async fn change(
             Submitted::Requested(id) => routes::request(&id),
         })
     };
-    let url = Box::pin(submitted).await.map_or_else(
-        |error| {
-            submit.append_to(
-                routes::tenants::settings(&name, &form)
-                    .with_problem(&problem::log(error, &cx.request_id), &reason),
-            )
-        },
-        |href| href.to_string(),
-    );
+    let url = match Box::pin(submitted).await {
+        Ok(href) => href.to_string(),
+        Err(error) => submit.append_to(
+            routes::tenants::settings(&name, &form)
+                .with_problem(&problem::log(error, &cx.request_id), &reason),
+        ),
+    };
     Redirect::to(&url).into_response()
 }
 

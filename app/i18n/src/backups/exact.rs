@@ -91,8 +91,8 @@ impl WriteKind {
 }
 
 pub(crate) fn format_write(last: LastWrite) -> String {
-    last.at.map_or_else(
-        || format!("zxid {}", last.zxid),
-        |at| format!("{} (zxid {})", at.format_utc(), last.zxid),
-    )
+    match last.at {
+        Some(at) => format!("{} (zxid {})", at.format_utc(), last.zxid),
+        None => format!("zxid {}", last.zxid),
+    }
 }

@@ -112,17 +112,15 @@ pub const ALERTS: AlertMessages = AlertMessages {
         fires: text!("Fires", "触发条件"),
         now: text!("Now", "当前"),
     },
-    condition: |limit, span| {
-        limit.map_or_else(
-            || message!("after {span}", "持续 {span}"),
-            |(is_below, limit)| {
-                message!(
-                    "{} {limit} for {span}",
-                    "{} {limit}，持续 {span}",
-                    if is_below { text!("below", "低于") } else { text!("above", "高于") }
-                )
-            },
-        )
+    condition: |limit, span| match limit {
+        Some((is_below, limit)) => {
+            message!(
+                "{} {limit} for {span}",
+                "{} {limit}，持续 {span}",
+                if is_below { text!("below", "低于") } else { text!("above", "高于") }
+            )
+        }
+        None => message!("after {span}", "持续 {span}"),
     },
     turned_off: text!("turned off", "已关闭"),
     needs_prometheus: text!("needs Prometheus", "需要 Prometheus"),
@@ -325,10 +323,10 @@ fn delivery_error(error: DeliveryError) -> String {
 }
 
 fn event(alert_rule: Option<Rule>, event: &AlertEvent) -> String {
-    let alert = alert_rule.map_or_else(
-        || message!("All alerts", "所有告警"),
-        |alert_rule| message!("Alert “{}”", "告警“{}”", rule(alert_rule)),
-    );
+    let alert = match alert_rule {
+        Some(alert_rule) => message!("Alert “{}”", "告警“{}”", rule(alert_rule)),
+        None => message!("All alerts", "所有告警"),
+    };
     match event {
         AlertEvent::Fired => message!("{alert} fired", "{alert}触发"),
         AlertEvent::Resolved => message!("{alert} resolved", "{alert}已恢复"),

@@ -35,8 +35,9 @@ pub fn Summary(plan: Plan, drift: Drift) -> impl IntoView {
     let before = plan.now.clone();
     let after = plan.after.clone();
     let current = Memo::new(move |_| {
-        drift.latest.with(|current| {
-            current.as_ref().map_or_else(|| before.clone(), |status| status.quorum_bar.clone())
+        drift.latest.with(|current| match current.as_ref() {
+            Some(status) => status.quorum_bar.clone(),
+            None => before.clone(),
         })
     });
     let shape = move || if is_outdated.get() { Shape::Warn } else { verdict_shape };

@@ -50,17 +50,13 @@ fn RestartPlan(by: RestartBy, member: Option<MyId>) -> impl IntoView {
     );
     let confirming = use_confirming(page);
     let body = move |RestartPage { driver, plan, methods }: RestartPage| {
-        let plan_form = PlanForm::new(
-            &plan,
-            member.map_or_else(
-                || routes::restart_by(&plan.ensemble, by),
-                |myid| routes::restart_member(&plan.ensemble, myid),
-            ),
-            vec![member.map_or_else(
-                || ("by", by.into_str().to_owned()),
-                |myid| ("member", myid.to_string()),
-            )],
-        );
+        let (url, hidden) = match member {
+            Some(myid) => {
+                (routes::restart_member(&plan.ensemble, myid), ("member", myid.to_string()))
+            }
+            None => (routes::restart_by(&plan.ensemble, by), ("by", by.into_str().to_owned())),
+        };
+        let plan_form = PlanForm::new(&plan, url, vec![hidden]);
         let methods =
             if plan.blocker().is_some_and(GuardFact::is_permanent) { Vec::new() } else { methods };
         let choice = view! { <MethodChoice name=plan.ensemble.clone() driver by methods /> };
@@ -126,10 +122,10 @@ fn describe(by: RestartBy, driver: DriverKind) -> (&'static str, &'static str) {
 fn MethodOption(method: RestartMethod, driver: DriverKind, selected: RestartBy) -> impl IntoView {
     let text = &messages().restart;
     let (title, limits) = describe(method.by, driver);
-    let detail = method
-        .blocker
-        .as_ref()
-        .map_or_else(|| limits.to_owned(), |reason| (text.unavailable)(reason));
+    let detail = match method.blocker.as_ref() {
+        Some(reason) => (text.unavailable)(reason),
+        None => limits.to_owned(),
+    };
     view! {
         <label>
             <b>

@@ -31,10 +31,10 @@ pub(super) fn alert_row(
     let rule = (grouping != Grouping::Rule).then(|| rule_title(row));
     let subject = (grouping != Grouping::Scope && alert.scope.to_string() != state.query.ensemble)
         .then(|| subject(&alert.scope));
-    let class = myid.map_or_else(
-        || "soft".to_owned(),
-        |myid| format!("soft member-text {}", member_class(myid)),
-    );
+    let class = match myid {
+        Some(myid) => format!("soft member-text {}", member_class(myid)),
+        None => "soft".to_owned(),
+    };
     let fact =
         fact.filter(|fact| !fact.is_empty()).map(|fact| view! { <span class=class>{fact}</span> });
     let mut since = zoned_time(window, alert.since);

@@ -44,10 +44,10 @@ pub fn Object() -> impl IntoView {
 
 fn title(query: &ObjectQuery) -> String {
     let action = query.action.parse::<ObjectAction>().ok();
-    action.map_or_else(
-        || messages().shell.not_found.to_owned(),
-        |action| (messages().objects.action_title)(action, &query.name),
-    )
+    match action {
+        Some(action) => (messages().objects.action_title)(action, &query.name),
+        None => messages().shell.not_found.to_owned(),
+    }
 }
 
 #[component]

@@ -46,10 +46,10 @@ pub fn Operator() -> impl IntoView {
 
 fn title(query: &OperatorQuery) -> String {
     let action = OperatorAction::from_key(&query.action);
-    action.map_or_else(
-        || messages().shell.not_found.to_owned(),
-        |action| (messages().operator.action_title)(action, &query.name),
-    )
+    match action {
+        Some(action) => (messages().operator.action_title)(action, &query.name),
+        None => messages().shell.not_found.to_owned(),
+    }
 }
 
 #[component]

@@ -41,10 +41,10 @@ pub fn Package() -> impl IntoView {
 
 fn title(query: &PackageQuery) -> String {
     let action = query.action.parse::<PackageAction>().ok();
-    action.map_or_else(
-        || messages().shell.not_found.to_owned(),
-        |action| (messages().publish.action.title)(action, &query.package),
-    )
+    match action {
+        Some(action) => (messages().publish.action.title)(action, &query.package),
+        None => messages().shell.not_found.to_owned(),
+    }
 }
 
 #[component]

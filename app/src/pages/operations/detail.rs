@@ -68,8 +68,9 @@ fn Body(page: OperationPage) -> impl IntoView {
             latest.set(*page);
         }
     });
-    let state: PageState = Signal::from(Memo::new(move |_| {
-        live.lost_since().map_or_else(|| latest.get(), |since| latest.get().unknown_since(since))
+    let state: PageState = Signal::from(Memo::new(move |_| match live.lost_since() {
+        Some(since) => latest.get().unknown_since(since),
+        None => latest.get(),
     }));
     let frame = Signal::derive(move || state.with(|page| page.frame.as_deref().cloned()));
     view! {

@@ -78,8 +78,11 @@ pub fn Operations() -> impl IntoView {
 /// Links to this list, without leaving an ensemble's frame.
 fn list_url(query: &OperationQuery) -> String {
     let name = use_frame().and_then(|frame| frame.name.try_get_untracked());
-    name.map_or_else(|| routes::operations(query), |name| routes::ensemble_operations(&name, query))
-        .to_string()
+    let href = match name {
+        Some(name) => routes::ensemble_operations(&name, query),
+        None => routes::operations(query),
+    };
+    href.to_string()
 }
 
 /// Reads the list again whenever the frame's stream reports a change of the ensemble's operations.
@@ -110,11 +113,9 @@ fn OperationList() -> impl IntoView {
     let text = &messages().operation;
     let query = use_query::<OperationQuery>();
     let frame = use_frame();
-    let scoped = move || {
-        frame.map_or_else(
-            || query.get(),
-            |frame| OperationQuery { ensemble: frame.filter(), ..query.get() },
-        )
+    let scoped = move || match frame {
+        Some(frame) => OperationQuery { ensemble: frame.filter(), ..query.get() },
+        None => query.get(),
     };
     let page = server_fns::page_resource(scoped, server_fns::list_operations);
     let refetch = Callback::new(move |()| page.refetch());

@@ -152,10 +152,10 @@ fn row(timeline: &PageState, entry: &Entry) -> AnyView {
     let (at, event) = entry.clone();
     let text = sentence(&timeline.page, entry);
     let shape = shape(&event);
-    let mark = shape.map_or_else(
-        || view! { <Icon name=icon(&event) /> }.into_any(),
-        |shape| view! { <Mark shape /> }.into_any(),
-    );
+    let mark = match shape {
+        Some(shape) => view! { <Mark shape /> }.into_any(),
+        None => view! { <Icon name=icon(&event) /> }.into_any(),
+    };
     let text = match event {
         Event::Operation(row) => view! {
             <a href=routes::operation(&row.id).to_string()>{text}</a>

@@ -76,10 +76,10 @@ pub fn Data(
     });
     let body = move || match draft.get() {
         Some(draft) => draft.editor(editing),
-        None => placeholder.get().map_or_else(
-            || viewer(page, query),
-            |note| erased(view! { <p class="data soft">{note}</p> }),
-        ),
+        None => match placeholder.get() {
+            Some(note) => erased(view! { <p class="data soft">{note}</p> }),
+            None => viewer(page, query),
+        },
     };
     view! {
         <section class="panel" aria-labelledby="znode">

@@ -232,10 +232,10 @@ fn Branches(page: UsagePage, by: Measure) -> impl IntoView {
             </th>
         }
     });
-    let since = page
-        .earlier
-        .as_ref()
-        .map_or_else(|| text.no_baseline.into(), |earlier| (text.since)(&earlier.at.format_utc()));
+    let since = match page.earlier.as_ref() {
+        Some(earlier) => (text.since)(&earlier.at.format_utc()),
+        None => text.no_baseline.into(),
+    };
     let sampled =
         if page.now.total.is_estimate { (text.sampled)(page.now.read) } else { String::new() };
     view! {

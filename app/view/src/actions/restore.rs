@@ -31,8 +31,10 @@ pub struct RestorePointForm {
 impl RestorePointForm {
     /// Takes the fields of [`Intent::Restore`](crate::plan::Intent::Restore).
     pub fn for_review(source: &EnsembleName, at: Timestamp, zxid: Option<Zxid>) -> Self {
-        let (time, backup) = zxid
-            .map_or_else(|| (at.rfc3339(), String::new()), |zxid| (zxid.to_string(), at.rfc3339()));
+        let (time, backup) = match zxid {
+            Some(zxid) => (zxid.to_string(), at.rfc3339()),
+            None => (at.rfc3339(), String::new()),
+        };
         Self { source: source.to_string(), time, backup, review: true }
     }
 }

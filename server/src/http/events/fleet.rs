@@ -71,9 +71,11 @@ impl RecentUpdates {
         if let Some(known) = self.0.lock().iter().find(is_same) {
             return known.update.clone();
         }
-        let update = from
-            .map_or_else(|| Some(snapshot(to)), |from| diff(from, to, compare))
-            .map(Shared::new);
+        let update = match from {
+            Some(from) => diff(from, to, compare),
+            None => Some(snapshot(to)),
+        };
+        let update = update.map(Shared::new);
         let mut recent = self.0.lock();
         recent.truncate(MAX_RECENT_UPDATES - 1);
         recent.push_front(Transition {

@@ -68,10 +68,10 @@ fn hint(setting: &CurrentSetting) -> String {
             unit(setting.key.setting().unit)
         );
     }
-    let default = setting.default.as_deref().map_or_else(
-        || message!("Must be set", "必须设置"),
-        |default| message!("Default {default}", "默认 {default}"),
-    );
+    let default = match setting.default.as_deref() {
+        Some(default) => message!("Default {default}", "默认 {default}"),
+        None => message!("Must be set", "必须设置"),
+    };
     match setting.bounds {
         Some((min, max)) => {
             let min = thousands(u64::from(min));

@@ -162,10 +162,10 @@ fn write(write: &PastWrite, client: Option<&str>) -> String {
         WriteKind::AclSet => text!("ACL changed", "修改 ACL"),
         WriteKind::Written => text!("Written", "写入"),
     };
-    client.map_or_else(
-        || message!("{done} by ZooKeeper", "由 ZooKeeper {done}"),
-        |client| message!("{done} by {client}", "由 {client} {done}"),
-    )
+    match client {
+        Some(client) => message!("{done} by {client}", "由 {client} {done}"),
+        None => message!("{done} by ZooKeeper", "由 ZooKeeper {done}"),
+    }
 }
 
 fn series(series: &ChangeSeries, client: &str) -> String {

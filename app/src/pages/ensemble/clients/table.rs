@@ -174,7 +174,10 @@ fn row(
 }
 
 fn rate_or_dash(value: Option<f64>) -> AnyView {
-    value.map_or_else(|| erased(view! { <Dash /> }), |value| erased(rate(value)))
+    match value {
+        Some(value) => erased(rate(value)),
+        None => erased(view! { <Dash /> }),
+    }
 }
 
 fn more_row(level: &'static str, count: u64) -> Option<AnyView> {

@@ -21,14 +21,6 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
     let text = &messages().fleet;
     let clusters =
         clusters.into_iter().map(|c| Choice { value: c.name, count: c.ensembles }).collect();
-    let verbatim = |value: &str| value.to_owned();
-    let driver = |value: &str| {
-        value
-            .parse::<DriverKind>()
-            .ok()
-            .map_or_else(|| value.to_owned(), |kind| (messages().health.driver)(kind).to_owned())
-    };
-    let voters = |value: &str| (messages().fleet.facet.voters)(value);
     let current = FleetQuery { page: String::new(), ..query.clone() };
     let save = (current != FleetQuery::default()).then(|| {
         view! {
@@ -75,40 +67,47 @@ pub fn Filters(facets: Facets, clusters: Vec<ClusterState>, query: FleetQuery) -
                 name=text.facet.cluster
                 choices=clusters
                 field=|q| &mut q.cluster
-                label=verbatim
+                label=str::to_owned
                 query=query.clone()
             />
             <Facet
                 name=text.facet.namespace
                 choices=facets.namespaces
                 field=|q| &mut q.namespace
-                label=verbatim
+                label=str::to_owned
                 query=query.clone()
             />
             <Facet
                 name=text.facet.driver
                 choices=facets.drivers
                 field=|q| &mut q.driver
-                label=driver
+                label=driver_label
                 query=query.clone()
             />
             <Facet
                 name=text.facet.version
                 choices=facets.versions
                 field=|q| &mut q.version
-                label=verbatim
+                label=str::to_owned
                 query=query.clone()
             />
             <Facet
                 name=text.facet.size
                 choices=facets.sizes
                 field=|q| &mut q.size
-                label=voters
+                label=text.facet.voters
                 query
             />
             <button class="vh">{text.apply}</button>
             {save}
         </form>
+    }
+}
+
+fn driver_label(value: &str) -> String {
+    match value.parse::<DriverKind>() {
+        Ok(kind) => (messages().health.driver)(kind).to_owned(),
+        Err(_) => value.to_owned(),
     }
 }
 

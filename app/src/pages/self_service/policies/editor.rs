@@ -36,10 +36,10 @@ pub fn PolicyEditor() -> impl IntoView {
 fn body(PolicyEditorPage { state, preview }: PolicyEditorPage, scope: &str) -> AnyView {
     let text = &messages().policy_editor;
     let target = routes::edit_policy(scope);
-    let cancel = parse_scope(scope).map_or_else(
-        |_| routes::policies(&PoliciesQuery::default()),
-        |scope| routes::policy(&scope),
-    );
+    let cancel = match parse_scope(scope) {
+        Ok(scope) => routes::policy(&scope),
+        Err(_) => routes::policies(&PoliciesQuery::default()),
+    };
     let heading = if state.form.is_new() { text.add } else { text.edit };
     let content = match preview {
         Some(preview) => review(&state, &preview, &target, text.save.to_owned()),

@@ -16,10 +16,10 @@ pub fn gauge(team: &Team, resource: Resource) -> AnyView {
     let used = team.usage.used.get(resource);
     let reserved = team.usage.reserved.get(resource);
     let limit = team.ceilings.get(resource);
-    let ceiling = limit.map_or_else(
-        || text.no_ceiling.to_owned(),
-        |limit| (text.of_ceiling)(&amount(resource, limit)),
-    );
+    let ceiling = match limit {
+        Some(limit) => (text.of_ceiling)(&amount(resource, limit)),
+        None => text.no_ceiling.to_owned(),
+    };
     let bar = limit.map(|limit| {
         let percent = (u128::from(used) * 100)
             .checked_div(limit.into())

@@ -36,10 +36,10 @@ pub fn TeamHome() -> impl IntoView {
     let now = |page: &Option<TeamPage>| page.as_ref().map(|page| page.requests.now);
     let body = move |page: Option<TeamPage>| {
         subscribe_layout();
-        page.map_or_else(
-            || view! { <NoTeam /> }.into_any(),
-            |page| view! { <Body page /> }.into_any(),
-        )
+        match page {
+            Some(page) => view! { <Body page /> }.into_any(),
+            None => view! { <NoTeam /> }.into_any(),
+        }
     };
     view! {
         <PageTitle text=text.team />

@@ -35,10 +35,10 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
     let explorer = controls.explorer;
     let MenuContent { paths, actions, point } = content;
     let single = if paths.len() == 1 { paths.first().cloned() } else { None };
-    let title = single.as_ref().map_or_else(
-        || (text.selected)(paths.len() as u64),
-        |path| escape_invisible(path.as_str()),
-    );
+    let title = match single.as_ref() {
+        Some(path) => escape_invisible(path.as_str()),
+        None => (text.selected)(paths.len() as u64),
+    };
     let menu = NodeRef::<html::Div>::new();
     Effect::new(move |_| {
         if let Some(menu) = menu.get() {

@@ -274,10 +274,11 @@ impl TreeState {
             .iter()
             .zip(before)
             .find_map(|(path, before)| Some(i64::from(self.line_of(path)?) - i64::from(before?)));
-        self.scroll_to(shift.map_or_else(
-            || top_px.min(self.height_px() - self.viewport_px()),
-            |shift| top_px + shift * ROW_PX,
-        ));
+        let top_px = match shift {
+            Some(shift) => top_px + shift * ROW_PX,
+            None => top_px.min(self.height_px() - self.viewport_px()),
+        };
+        self.scroll_to(top_px);
 
         let mut cursor = self.cursor.get_untracked();
         let mut marked = self.marked.get_untracked();
