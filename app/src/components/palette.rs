@@ -112,7 +112,8 @@ pub fn palette_results(state: PaletteState) -> AnyView {
             .collect::<Vec<_>>()
     });
     let status = reactive(move || {
-        Some(notice.get()).filter(|text| !text.is_empty()).map(|text| view! { <p>{text}</p> })
+        let text = notice.get();
+        (!text.is_empty()).then(|| view! { <p>{text}</p> })
     });
     erased(view! {
         <div

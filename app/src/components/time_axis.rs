@@ -104,8 +104,10 @@ pub fn Plot(
     let input = axis.input.clone();
     let cursor = move || {
         let point = input.cursor.get()?;
-        let band = |(start, _): (usize, i32)| band_path(start.min(point)..start.max(point) + 1);
-        Some(input.anchor.get().map_or_else(|| vertical_line(point), band))
+        Some(match input.anchor.get() {
+            Some((start, _)) => band_path(start.min(point)..start.max(point) + 1),
+            None => vertical_line(point),
+        })
     };
     let navigate = use_navigate();
     let release = move |event: PointerEvent| {

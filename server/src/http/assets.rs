@@ -27,12 +27,6 @@ const SCRIPTS: [&str; 2] = ["pkg/menagerie.js", "pkg/menagerie.wasm"];
 pub fn router(state: &AppState) -> Router<AppState> {
     // File names have no content hash, so browsers must revalidate. A font never changes without a
     // new name.
-    let cache_control = |value| {
-        SetResponseHeaderLayer::if_not_present(
-            header::CACHE_CONTROL,
-            HeaderValue::from_static(value),
-        )
-    };
     let revalidate = cache_control("no-cache");
     let immutable = cache_control("public, max-age=31536000, immutable");
     // The editor and the manual need no build step, so they always come from the binary.
@@ -59,6 +53,10 @@ pub fn router(state: &AppState) -> Router<AppState> {
             "/mark.svg",
             ServiceBuilder::new().layer(revalidate).service(ServeFile::new(root.join("mark.svg"))),
         )
+}
+
+fn cache_control(value: &'static str) -> SetResponseHeaderLayer<HeaderValue> {
+    SetResponseHeaderLayer::if_not_present(header::CACHE_CONTROL, HeaderValue::from_static(value))
 }
 
 /// Detects which scripts are available. Logs a warning if there are none: pages then work, but

@@ -179,16 +179,15 @@ pub(crate) async fn decide_request(
     Path((id, action)): Path<(RequestId, String)>,
     Form(form): Form<ConfirmForm>,
 ) -> Response {
-    let result = match (action.parse::<RequestAction>().ok(), action.parse::<ControlRequest>().ok())
-    {
-        (Some(action), _) => {
-            services
-                .requests()
-                .decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint))
-                .await
-        }
-        (_, Some(control)) => services.requests().control_bulk(&cx, &id, control).await,
-        _ => return problem(&AppError::NoPage),
+    let result = if let Ok(action) = action.parse::<RequestAction>() {
+        services
+            .requests()
+            .decide_request(&cx, &id, action, &form.reason, Some(&form.fingerprint))
+            .await
+    } else if let Ok(control) = action.parse::<ControlRequest>() {
+        services.requests().control_bulk(&cx, &id, control).await
+    } else {
+        return problem(&AppError::NoPage);
     };
     redirect_back(result, &cx, &routes::request(&id), &form.reason)
 }

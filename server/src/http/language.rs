@@ -17,13 +17,15 @@ const COOKIE_MAX_AGE_S: u32 = 31_536_000;
 
 /// Returns the language from the cookie, or else from `Accept-Language`.
 pub fn from_headers(headers: &HeaderMap) -> Language {
-    let text = |name| {
-        headers.get_all(name).into_iter().filter_map(|value: &HeaderValue| value.to_str().ok())
-    };
-    let chosen = cookie(headers, COOKIE).and_then(Language::from_tag);
-    chosen.unwrap_or_else(|| {
-        Language::from_accept_language(&text(header::ACCEPT_LANGUAGE).collect::<Vec<_>>().join(","))
-    })
+    if let Some(chosen) = cookie(headers, COOKIE).and_then(Language::from_tag) {
+        return chosen;
+    }
+    let accepted: Vec<&str> = headers
+        .get_all(header::ACCEPT_LANGUAGE)
+        .into_iter()
+        .filter_map(|value| value.to_str().ok())
+        .collect();
+    Language::from_accept_language(&accepted.join(","))
 }
 
 /// The form of the language switch.
@@ -50,20 +52,21 @@ pub(crate) async fn choose(headers: HeaderMap, Form(form): Form<LanguageForm>) -
 
 /// Returns the referring page if it is on this host, or else the start page.
 fn return_url(headers: &HeaderMap) -> String {
-    let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
-    let referer = text(header::REFERER).and_then(|referer| referer.parse::<Uri>().ok());
-    let is_same_host = |referer: &Uri| {
-        referer.authority().map(|authority| authority.as_str()) == text(header::HOST)
-    };
-    let path = referer
-        .filter(is_same_host)
-        .and_then(|referer| referer.path_and_query().map(|path| path.to_string()))
-        .unwrap_or_default();
+    let path = referring_path(headers).unwrap_or_default();
     let path = routes::strip_base(&path);
     // The sign-in page also has the switch, but the check for redirects after sign-in would reject
     // it.
     routes::from_path(if path.starts_with("/login") { path } else { safe_redirect_path(path) })
         .to_string()
+}
+
+fn referring_path(headers: &HeaderMap) -> Option<String> {
+    let referer: Uri = headers.get(header::REFERER)?.to_str().ok()?.parse().ok()?;
+    let host = headers.get(header::HOST).and_then(|host| host.to_str().ok());
+    if referer.authority().map(|authority| authority.as_str()) != host {
+        return None;
+    }
+    Some(referer.path_and_query()?.to_string())
 }
 
 #[cfg(test)]

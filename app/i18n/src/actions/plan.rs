@@ -244,10 +244,12 @@ impl Impact {
     }
 
     fn without_outage(plan: &Plan) -> Self {
-        let has_fewer_observers = matches!(
-            plan.intent,
-            Intent::ScaleWithObservers { observers, .. } if usize::from(observers) < plan.now.observers.len()
-        );
+        let has_fewer_observers = match plan.intent {
+            Intent::ScaleWithObservers { observers, .. } => {
+                usize::from(observers) < plan.now.observers.len()
+            }
+            _ => false,
+        };
         match plan.intent.target_voters() {
             Some(to) if usize::from(to) < plan.now.voters.len() || has_fewer_observers => {
                 Self::Shrink

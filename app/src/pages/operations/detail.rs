@@ -117,8 +117,10 @@ fn Created(state: PageState) -> impl IntoView {
         })
     });
     reactive(move || {
-        let page =
-            is_created().then(|| state.with_untracked(|page| page.frame.clone())).flatten()?;
+        if !is_created() {
+            return None;
+        }
+        let page = state.with_untracked(|page| page.frame.clone())?;
         Some(view! { <Connect state=Signal::stored(*page) /> })
     })
 }

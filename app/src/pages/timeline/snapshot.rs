@@ -31,9 +31,8 @@ pub(super) fn SnapshotView(timeline: PageState, snapshot: PointInTime) -> impl I
     );
     let logs = page.can_read_logs.then(|| (logs.during(&page.window.query).to_string(), text.logs));
     let step = |ms, label| {
-        Some(at.plus_ms(ms))
-            .filter(|at| *at <= page.window.now)
-            .map(|at| (timeline.url_at(at), label))
+        let at = at.plus_ms(ms);
+        (at <= page.window.now).then(|| (timeline.url_at(at), label))
     };
     let links = [step(-MINUTE, text.earlier), step(MINUTE, text.later), logs];
     let suspects = entry_list(&timeline, &suspects);

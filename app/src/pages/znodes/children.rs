@@ -99,11 +99,13 @@ fn content(explorer: Explorer, parent: &ZnodePath, table: ChildTable, now: Times
             offset: String::new(),
             ..query.clone()
         });
-        let direction = (column == order.column).then_some(if order.is_descending {
-            "descending"
+        let direction = if column != order.column {
+            None
+        } else if order.is_descending {
+            Some("descending")
         } else {
-            "ascending"
-        });
+            Some("ascending")
+        };
         let class =
             if matches!(column, ChildColumn::Size | ChildColumn::Version) { "n" } else { "" };
         view! {

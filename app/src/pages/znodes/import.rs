@@ -37,9 +37,8 @@ pub fn ZnodeImport() -> impl IntoView {
     };
     // Outside the loaded part, so that it stays when the preview fails.
     let options = reactive(move || {
-        Some(subtree.get())
-            .filter(|subtree| !subtree.path.is_empty())
-            .map(|subtree| subtree_options(&name.get(), subtree))
+        let subtree = subtree.get();
+        (!subtree.path.is_empty()).then(|| subtree_options(&name.get(), subtree))
     });
     view! {
         <PageTitle text=title />
@@ -57,8 +56,9 @@ pub fn ZnodeImport() -> impl IntoView {
 }
 
 fn body(page: ImportPage, subtree: &BringBackQuery) -> AnyView {
-    let Some(preview) = page.preview.clone().filter(|_| !subtree.path.is_empty()) else {
-        return erased(view! { <FileImport page /> });
+    let preview = match &page.preview {
+        Some(preview) if !subtree.path.is_empty() => preview.clone(),
+        _ => return erased(view! { <FileImport page /> }),
     };
     let origin = (messages().znode_import.origin)(subtree);
     let action = routes::bring_back(&page.ensemble, subtree).to_string();

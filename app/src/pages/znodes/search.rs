@@ -142,7 +142,8 @@ fn Search(page: FindPage, query: FindQuery) -> impl IntoView {
                 }
             })
         });
-        let resume = (!is_running.get()).then(&next).flatten().map(|query| {
+        let query = if is_running.get() { None } else { next() };
+        let resume = query.map(|query| {
             let href = results.with(|page| routes::find_znodes(&page.ensemble, &query).to_string());
             // Continue in place, unless this page is full. Then follow the link to a new page.
             let resume = move |event: leptos::ev::MouseEvent| {

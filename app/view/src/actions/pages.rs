@@ -115,5 +115,8 @@ pub struct UpgradePage {
 
 /// Parses a number of observers from a form. An empty field keeps their number.
 pub fn parse_observers(input: &str) -> Result<Option<u16>, ParseIntError> {
-    Some(input.trim()).filter(|input| !input.is_empty()).map(str::parse).transpose()
+    match input.trim() {
+        "" => Ok(None),
+        input => input.parse().map(Some),
+    }
 }

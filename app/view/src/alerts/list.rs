@@ -144,7 +144,9 @@ impl AlertList {
                 group.rows.push((row, myid));
             }
             start += group.total;
-            groups.extend((!group.rows.is_empty()).then_some(group));
+            if !group.rows.is_empty() {
+                groups.push(group);
+            }
         }
         Self { grouping, groups, total, page }
     }

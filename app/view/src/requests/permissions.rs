@@ -60,8 +60,10 @@ impl Caller {
                     subject => subject.missing_verb(&self.rights),
                 }
             }
-            _ => Some(request.subject.approve_verb())
-                .filter(|verb| !request.subject.is_granted(&self.rights, *verb)),
+            _ => {
+                let verb = request.subject.approve_verb();
+                (!request.subject.is_granted(&self.rights, verb)).then_some(verb)
+            }
         };
         if let Some(verb) = missing {
             return Err(AppError::Forbidden { verb });

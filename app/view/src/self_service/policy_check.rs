@@ -19,22 +19,20 @@ use crate::actions::pod_template::value::check_value;
 /// Parses a count, or a Kubernetes quantity such as `1500m` or `20Gi`.
 pub fn parse_amount(resource: Resource, input: &str) -> Result<u64, FieldError> {
     let input = input.trim();
-    let not_a_quantity = || FieldError::NotAQuantity { value: input.to_owned() };
-    let milli = || Quantity::parse(input).map(Quantity::milli).ok_or_else(not_a_quantity);
-    match resource {
+    let amount = match resource {
         Resource::Ensembles | Resource::Members => {
-            input.parse().map_err(|_| FieldError::NotANumber { value: input.to_owned() })
+            return input.parse().map_err(|_| FieldError::NotANumber { value: input.to_owned() });
         }
-        Resource::Cpu => Some(milli()?)
-            .filter(|milli| *milli <= MAX_AMOUNT)
-            .map(|milli| milli as u64)
-            .ok_or_else(not_a_quantity),
+        Resource::Cpu => Quantity::parse(input).map(Quantity::milli),
         // `512m` is half a byte, and a common slip for `512Mi`.
-        Resource::Memory | Resource::Storage if input.ends_with('m') => Err(not_a_quantity()),
-        Resource::Memory | Resource::Storage => Some(milli()?.div_ceil(1000))
-            .filter(|bytes| *bytes <= MAX_AMOUNT)
-            .map(|bytes| bytes as u64)
-            .ok_or_else(not_a_quantity),
+        Resource::Memory | Resource::Storage if input.ends_with('m') => None,
+        Resource::Memory | Resource::Storage => {
+            Quantity::parse(input).map(|quantity| quantity.milli().div_ceil(1000))
+        }
+    };
+    match amount {
+        Some(amount) if amount <= MAX_AMOUNT => Ok(amount as u64),
+        _ => Err(FieldError::NotAQuantity { value: input.to_owned() }),
     }
 }
 
@@ -57,13 +55,16 @@ const MAX_ENTRY_CHARS: u16 = 200;
 
 /// Returns the first error of each field of a normalised policy.
 pub fn policy_errors(policy: &Policy) -> Vec<InvalidField> {
-    let scope = policy
-        .scope
-        .path()
-        .map(|_| InvalidField { field: Field::Scope, error: FieldError::PathNotAllowed });
-    let fields =
-        PolicyField::iter().filter_map(|field| Some(field.invalid(field_error(policy, field)?)));
-    scope.into_iter().chain(fields).collect()
+    let mut errors = Vec::new();
+    if policy.scope.path().is_some() {
+        errors.push(InvalidField { field: Field::Scope, error: FieldError::PathNotAllowed });
+    }
+    for field in PolicyField::iter() {
+        if let Some(error) = field_error(policy, field) {
+            errors.push(field.invalid(error));
+        }
+    }
+    errors
 }
 
 fn field_error(policy: &Policy, field: PolicyField) -> Option<FieldError> {

@@ -40,14 +40,10 @@ impl Incident {
     ) -> Option<Self> {
         let is_normal =
             matches!(health, Health::Healthy | Health::Stopped) && maintenance.is_none();
-        (!is_normal).then_some(Self {
-            began,
-            ended: None,
-            health,
-            maintenance,
-            worst_ms: 0,
-            is_operation: false,
-        })
+        if is_normal {
+            return None;
+        }
+        Some(Self { began, ended: None, health, maintenance, worst_ms: 0, is_operation: false })
     }
 
     const fn rank(&self) -> (bool, u8) {
@@ -56,13 +52,18 @@ impl Incident {
 
     /// Takes in the change from one state to the next. Each is the incident that it would start.
     fn observe(&mut self, before: Option<Self>, after: Option<Self>, at: Timestamp) {
-        if let Some(since) =
-            before.filter(|before| before.rank() == self.rank()).and_then(|before| before.began)
+        if let Some(before) = before
+            && before.rank() == self.rank()
+            && let Some(since) = before.began
         {
             self.worst_ms += at.ms().abs_diff(since.ms());
         }
-        if let Some(after) = after.filter(|after| after.rank() < self.rank()) {
-            (self.health, self.maintenance, self.worst_ms) = (after.health, after.maintenance, 0);
+        if let Some(after) = after
+            && after.rank() < self.rank()
+        {
+            self.health = after.health;
+            self.maintenance = after.maintenance;
+            self.worst_ms = 0;
         }
         if !self.is_operation {
             self.ended = if after.is_some() { None } else { self.ended.or(Some(at)) };
@@ -72,8 +73,10 @@ impl Incident {
     /// Returns whether an entry at this time still belongs to it. Once it has ended, a trigger
     /// starts something new.
     fn includes(&self, at: Timestamp, is_triggered: bool) -> bool {
+        let Some(ended) = self.ended else { return true };
         let tail_ms = if self.is_operation { RECORDING_MS } else { TAIL_MS };
-        self.ended.is_none_or(|ended| at <= ended || at <= ended.plus_ms(tail_ms) && !is_triggered)
+        let is_in_tail = at <= ended.plus_ms(tail_ms) && !is_triggered;
+        at <= ended || is_in_tail
     }
 }
 
@@ -95,8 +98,9 @@ pub fn group_by_incident(entries: Vec<Entry>, ongoing: Option<Incident>) -> Vec<
     // The start and the end of the latest operation.
     let mut operation: Option<(Timestamp, Option<Timestamp>)> = None;
     for entry in entries.into_iter().rev() {
-        let (at, before) = (entry.0, state);
-        match &entry.1 {
+        let (at, ref event) = entry;
+        let before = state;
+        match event {
             Event::Health { health, maintenance } => {
                 state = Incident::open(Some(at), *health, *maintenance)
             }
@@ -106,7 +110,7 @@ pub fn group_by_incident(entries: Vec<Entry>, ongoing: Option<Incident>) -> Vec<
         if let Some(EntryGroup { incident: Some(incident), entries }) = groups.last_mut()
             && incident.includes(at, triggers.contains(&at))
         {
-            if matches!(entry.1, Event::Health { .. }) {
+            if matches!(event, Event::Health { .. }) {
                 incident.observe(before, state, at);
             }
             entries.push(entry);
@@ -159,33 +163,37 @@ const fn is_trigger(event: &Event) -> bool {
 /// trigger before its start, or else its first symptom. Entries are newest first.
 pub fn headline<'a>(incident: &Incident, entries: &'a [Entry]) -> Option<&'a Entry> {
     let began = incident.began?;
-    let first = |predicate: &dyn Fn(&Event) -> bool| {
-        entries.iter().rev().find(|(_, event)| predicate(event))
-    };
-    let is_operation = |event: &Event| matches!(event, Event::Operation(_));
-    let is_start = |(at, event): &&Entry| {
-        let is_restart = matches!(event, Event::Member { event: MemberEvent::Restarted(_), .. });
-        *at <= began.plus_ms(RECORDING_MS)
-            && (is_restart || is_trigger(event) && !is_operation(event))
-    };
-    first(&|event| incident.is_operation && is_operation(event))
-        .or_else(|| {
-            first(&|event| {
-                matches!(
-                    event,
-                    Event::Found(finding) if finding.is_root_cause()
-                )
-            })
-        })
-        .or_else(|| entries.iter().find(is_start))
-        .or_else(|| {
-            first(&|event| {
-                matches!(
-                    event,
-                    Event::Found(finding) if finding.severity() != Health::Healthy
-                )
-            })
-        })
+    if incident.is_operation
+        && let Some(entry) = oldest(entries, is_operation)
+    {
+        return Some(entry);
+    }
+    oldest(entries, is_root_cause)
+        .or_else(|| entries.iter().find(|entry| may_have_started(entry, began)))
+        .or_else(|| oldest(entries, is_symptom))
+}
+
+fn oldest(entries: &[Entry], is_wanted: fn(&Event) -> bool) -> Option<&Entry> {
+    entries.iter().rev().find(|(_, event)| is_wanted(event))
+}
+
+fn is_operation(event: &Event) -> bool {
+    matches!(event, Event::Operation(_))
+}
+
+fn is_root_cause(event: &Event) -> bool {
+    matches!(event, Event::Found(finding) if finding.is_root_cause())
+}
+
+fn is_symptom(event: &Event) -> bool {
+    matches!(event, Event::Found(finding) if finding.severity() != Health::Healthy)
+}
+
+fn may_have_started((at, event): &Entry, began: Timestamp) -> bool {
+    if *at > began.plus_ms(RECORDING_MS) || is_operation(event) {
+        return false;
+    }
+    is_trigger(event) || matches!(event, Event::Member { event: MemberEvent::Restarted(_), .. })
 }
 
 /// Cuts the list to about `max_groups` and `max_entries`, on a whole second. Returns the cursor for

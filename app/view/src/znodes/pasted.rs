@@ -9,9 +9,6 @@ const QUOTES: [char; 7] = ['"', '\'', '`', '“', '”', '‘', '’'];
 /// Returns the path that `text` contains, if any. Text that is already a valid path is never
 /// changed.
 pub fn extract_path(text: &str) -> Option<ZnodePath> {
-    let parse = |text: &str| {
-        ZnodePath::parse(text).or_else(|_| ZnodePath::parse(text.trim_end_matches('/'))).ok()
-    };
     let trimmed = text.trim().trim_matches(QUOTES);
     if trimmed.starts_with('/') {
         return parse(text).or_else(|| parse(trimmed));
@@ -26,6 +23,10 @@ pub fn extract_path(text: &str) -> Option<ZnodePath> {
     parse(quoted.or_else(|| trimmed.split_whitespace().rev().find_map(path_in_word))?)
 }
 
+fn parse(text: &str) -> Option<ZnodePath> {
+    ZnodePath::parse(text).or_else(|_| ZnodePath::parse(text.trim_end_matches('/'))).ok()
+}
+
 fn path_in_word(word: &str) -> Option<&str> {
     let word = word.trim_matches(QUOTES).trim_end_matches([',', ';', '.', ')', ']']);
     let hosts =
@@ -33,8 +34,9 @@ fn path_in_word(word: &str) -> Option<&str> {
     let word = hosts.unwrap_or(word);
     let (prefix, path) = word.split_at(word.find('/')?);
     let has_port = prefix.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
-    (hosts.is_some() || has_port || prefix.is_empty() || prefix.ends_with(['=', ':', '(', '[']))
-        .then_some(path)
+    let follows_hosts = hosts.is_some() || has_port;
+    let stands_alone = prefix.is_empty() || prefix.ends_with(['=', ':', '(', '[']);
+    (follows_hosts || stands_alone).then_some(path)
 }
 
 #[cfg(test)]

@@ -58,8 +58,8 @@ pub fn submit_context(cx: &RequestContext, form: &SubmitForm) -> Result<RequestC
             "could not read the start time",
         )
     })?;
-    let emergency =
-        Some(form.emergency.trim()).filter(|reason| !reason.is_empty()).map(str::to_owned);
+    let reason = form.emergency.trim();
+    let emergency = (!reason.is_empty()).then(|| reason.to_owned());
     Ok(cx.with_submit(SubmitOptions { allow_request: true, start, emergency }))
 }
 

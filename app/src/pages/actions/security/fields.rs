@@ -21,11 +21,11 @@ pub(in crate::pages) fn field(
     has_preset: bool,
 ) -> AnyView {
     let text = &messages().security;
-    let values: &[&str] = match key {
-        SecurityField::Tls => &["off", "menagerie", "secret", "issuer", "cluster-issuer"],
-        SecurityField::Plaintext => &["yes", "no"],
-        SecurityField::MemberSasl | SecurityField::RequireSasl => &["no", "yes"],
-        _ => &[],
+    let mut values = match key {
+        SecurityField::Tls => vec!["off", "menagerie", "secret", "issuer", "cluster-issuer"],
+        SecurityField::Plaintext => vec!["yes", "no"],
+        SecurityField::MemberSasl | SecurityField::RequireSasl => vec!["no", "yes"],
+        _ => Vec::new(),
     };
     let name = key.into_str();
     let label = (text.label)(key);
@@ -35,10 +35,13 @@ pub(in crate::pages) fn field(
     if values.is_empty() {
         return erased(view! { <Field name label value hint error /> });
     }
-    let by_preset = (has_preset && matches!(key, SecurityField::Tls | SecurityField::MemberSasl))
-        .then_some(&"");
-    let choice =
-        |value: &&str| Choice { value: (*value).into(), label: (text.choice)(key, value).into() };
-    let choices: Vec<Choice> = by_preset.into_iter().chain(values).map(choice).collect();
+    let is_set_by_preset = matches!(key, SecurityField::Tls | SecurityField::MemberSasl);
+    if has_preset && is_set_by_preset {
+        values.insert(0, "");
+    }
+    let choices: Vec<Choice> = values
+        .into_iter()
+        .map(|value| Choice { value: value.into(), label: (text.choice)(key, value).into() })
+        .collect();
     erased(view! { <Field name label value hint error choices /> })
 }

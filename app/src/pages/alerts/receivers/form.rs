@@ -26,7 +26,9 @@ pub(super) fn add(page: &ReceiversPage, mut form: ReceiverForm) -> AnyView {
     } else {
         Some(text.no_key)
     };
-    if let Some(note) = obstacle.filter(|_| page.mail_domains.is_empty()) {
+    if let Some(note) = obstacle
+        && page.mail_domains.is_empty()
+    {
         let help = routes::help_page("monitoring/receivers.md").to_string();
         return view! {
             <p class="more">

@@ -147,7 +147,8 @@ fn BareHead(frame: Frame, name: EnsembleName) -> impl IntoView {
 pub fn OperationFrame(name: EnsembleName, page: Signal<Option<EnsemblePage>>) -> impl IntoView {
     let exists = Memo::new(move |_| page.with(Option::is_some));
     let head = reactive(move || {
-        let Some(first) = exists.get().then(|| page.get_untracked()).flatten() else {
+        let first = if exists.get() { page.get_untracked() } else { None };
+        let Some(first) = first else {
             return erased(bare_head(name.clone()));
         };
         // The header may render once more after the ensemble has gone.

@@ -82,9 +82,12 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
         })
     };
     // The list of findings leaves this one out.
-    let own_advice = leading
-        .filter(|_| cure.is_none())
-        .map(|(finding, diagnosis)| finding_text.advice_text(finding, &diagnosis.remedies));
+    let own_advice = match leading {
+        Some((finding, diagnosis)) if cure.is_none() => {
+            Some(finding_text.advice_text(finding, &diagnosis.remedies))
+        }
+        _ => None,
+    };
     let own_advice =
         own_advice.filter(|advice| !advice.is_empty() && !verdict.advice.contains(advice.as_str()));
     let own_advice = own_advice

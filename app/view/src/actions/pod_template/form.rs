@@ -179,7 +179,8 @@ fn new_value(
         Some(line) if source.never_removes_keys() && key.format() == PodValueFormat::Pairs => {
             Err(FieldError::Pod(PodFieldError::NotRemovable { line: line.to_owned() }))
         }
-        _ => Ok(Some(after).filter(|after| !after.is_empty())),
+        _ if after.is_empty() => Ok(None),
+        _ => Ok(Some(after)),
     }
 }
 

@@ -59,9 +59,8 @@ fn check_quantity(
 }
 
 fn check_heap(input: &str) -> Result<String, FieldError> {
-    let number = Some(input)
-        .filter(|input| input.bytes().all(|byte| byte.is_ascii_digit()))
-        .and_then(|input| input.parse::<u32>().ok());
+    let is_digits = input.bytes().all(|byte| byte.is_ascii_digit());
+    let number = if is_digits { input.parse::<u32>().ok() } else { None };
     match number {
         None => Err(FieldError::NotANumber { value: input.to_owned() }),
         Some(heap_mb) if heap_mb < MIN_HEAP_MB => {

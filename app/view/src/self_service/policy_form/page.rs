@@ -62,7 +62,11 @@ impl FormState {
 
     /// Returns the HTTP status of a rejected form.
     pub fn status(&self) -> Option<u16> {
-        self.problem.as_ref().map(AppError::status).or((!self.errors.is_empty()).then_some(422))
+        match &self.problem {
+            Some(problem) => Some(problem.status()),
+            None if self.errors.is_empty() => None,
+            None => Some(422),
+        }
     }
 }
 
