@@ -110,12 +110,19 @@ impl<'de> Deserializer<'de> for Json<'_> {
 
     deserialize_methods! {
         visit_bool(|json: Self| json.0.as_bool()): deserialize_bool();
-        visit_u64(Self::unsigned): deserialize_u8() deserialize_u16() deserialize_u32() deserialize_u64();
-        visit_i64(Self::signed): deserialize_i8() deserialize_i16() deserialize_i32() deserialize_i64();
+        visit_u64(Self::unsigned):
+            deserialize_u8() deserialize_u16() deserialize_u32() deserialize_u64();
+        visit_i64(Self::signed):
+            deserialize_i8() deserialize_i16() deserialize_i32() deserialize_i64();
         visit_f64(|json: Self| json.0.as_f64()): deserialize_f32() deserialize_f64();
-        visit_str(Self::text): deserialize_char() deserialize_str() deserialize_string() deserialize_identifier();
-        visit_seq(Self::items): deserialize_seq() deserialize_tuple(usize) deserialize_tuple_struct(&'static str, usize) deserialize_bytes() deserialize_byte_buf();
-        visit_map(Self::entries): deserialize_map() deserialize_struct(&'static str, &'static [&'static str]);
+        visit_str(Self::text):
+            deserialize_char() deserialize_str() deserialize_string() deserialize_identifier();
+        visit_seq(Self::items):
+            deserialize_seq() deserialize_tuple(usize)
+            deserialize_tuple_struct(&'static str, usize)
+            deserialize_bytes() deserialize_byte_buf();
+        visit_map(Self::entries):
+            deserialize_map() deserialize_struct(&'static str, &'static [&'static str]);
         visit_enum(Self::variant): deserialize_enum(&'static str, &'static [&'static str]);
         visit_newtype_struct(Some): deserialize_newtype_struct(&'static str);
     }

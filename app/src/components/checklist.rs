@@ -18,9 +18,8 @@ pub fn checklist(steps: Checklist) -> Option<AnyView> {
         let Explained { title, detail } = (text.setup_step)(step);
         let shape = if is_done { Shape::Ok } else { Shape::Wait };
         let content = if is_done {
-            erased(
-                view! { <span class="dim">{title}<span class="vh">" "{text.step_done}</span></span> },
-            )
+            let done = text.step_done;
+            erased(view! { <span class="dim">{title}<span class="vh">" "{done}</span></span> })
         } else {
             erased(view! {
                 <a href=routes::setup_step(step).to_string()>{title}</a>

@@ -37,9 +37,8 @@ pub fn ZxidText(zxid: Zxid, #[prop(optional)] shared: usize) -> impl IntoView {
     } else {
         Either::Right(view! { <span class="dim">{dim.to_owned()}</span> })
     };
-    Either::Right(
-        view! { <span class="mono nb">{format!("0x{:x}", zxid.epoch())}{dim}{rest.to_owned()}</span> },
-    )
+    let epoch = format!("0x{:x}", zxid.epoch());
+    Either::Right(view! { <span class="mono nb">{epoch}{dim}{rest.to_owned()}</span> })
 }
 
 #[cfg(test)]

@@ -33,7 +33,10 @@ fn hints(kind: PageKind) -> impl IntoView {
     let text = &messages().shell;
     let keys = (text.footer_shortcuts)(kind)
         .iter()
-        .map(|(keys, description)| view! { <span class:letter=is_letter(keys)>{key_caps(keys)} " " {*description}</span> })
+        .map(|(keys, description)| {
+            let caps = key_caps(keys);
+            view! { <span class:letter=is_letter(keys)>{caps} " " {*description}</span> }
+        })
         .collect_view();
     view! {
         <footer class="keys" aria-label=text.shortcuts>

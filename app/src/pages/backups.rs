@@ -136,10 +136,10 @@ fn Body(
             </a>
         }
     });
-    let schedule = page
-        .schedule
-        .map(ScheduleSettings::effective)
-        .map(|schedule| view! { <span class="soft">{(text.schedule)(schedule.every_hours, schedule.keep)}</span> });
+    let schedule = page.schedule.map(ScheduleSettings::effective).map(|schedule| {
+        let summary = (text.schedule)(schedule.every_hours, schedule.keep);
+        view! { <span class="soft">{summary}</span> }
+    });
     let recreated = page.schedule.and_then(|settings| settings.earlier).map(|earlier| {
         let detail = (text.earlier_schedule)(earlier.every_hours, earlier.keep);
         view! { <Note shape=Shape::Warn title=text.choose_schedule detail /> }
@@ -200,7 +200,9 @@ fn Body(
         || rehearsal_form.is_some()
         || earlier.is_some()
         || upload.is_some();
-    let forms = has_forms.then(|| view! { <div class="stack">{mode}{schedule_form}{rehearsal_form}{earlier}{upload}</div> });
+    let forms = has_forms.then(|| {
+        view! { <div class="stack">{mode}{schedule_form}{rehearsal_form}{earlier}{upload}</div> }
+    });
     let emptied = emptied_note(&page);
     let summary = answers(&page);
     view! {

@@ -132,11 +132,15 @@ fn body(timeline: &PageState, toggled: &Toggled, is_newest: bool) -> AnyView {
     let pager = (older.is_some() || newest.is_some())
         .then(|| view! { <p class="more">{newest}{older}</p> });
     let charts = match page.series.lines.is_empty() {
-        true => view! { <Empty icon=IconName::Info title=text.no_samples detail=text.no_samples_detail /> }.into_any(),
+        true => {
+            let detail = text.no_samples_detail;
+            view! { <Empty icon=IconName::Info title=text.no_samples detail /> }.into_any()
+        }
         false => view! {
             <Roles timeline=timeline.clone() />
             <Charts timeline=timeline.clone() />
-        }.into_any(),
+        }
+        .into_any(),
     };
     let groups = group_list(timeline, toggled, is_newest && page.window.now <= page.window.to);
     erased(view! {

@@ -124,7 +124,9 @@ fn Body(
         false => erased(view! { <LinkTree name=name.clone() page=page.clone() /> }),
     });
     let bookmarks = reactive(move || {
-        explorer.bookmarks.get().map(|paths| view! { <Bookmarks name=explorer.name.get_value() current=explorer.path.get() paths /> })
+        let paths = explorer.bookmarks.get()?;
+        let name = explorer.name.get_value();
+        Some(view! { <Bookmarks name current=explorer.path.get() paths /> })
     });
     let post_bookmark = bookmark::submit_handler(explorer);
     view! {

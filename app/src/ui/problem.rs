@@ -164,8 +164,9 @@ pub fn FormErrorNote(error: FormError) -> impl IntoView {
             }
         })
     });
+    let (title, detail) = (description.message, description.advice);
     Some(match action {
-        Some(action) => view! { <Note shape=Shape::Down title=description.message detail=description.advice action /> }.into_any(),
-        None => view! { <Note shape=Shape::Down title=description.message detail=description.advice /> }.into_any(),
+        Some(action) => view! { <Note shape=Shape::Down title detail action /> }.into_any(),
+        None => view! { <Note shape=Shape::Down title detail /> }.into_any(),
     })
 }

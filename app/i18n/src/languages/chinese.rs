@@ -10,7 +10,9 @@
 
 /// Calls another macro with this language's argument in place of those of all languages.
 macro_rules! in_language {
-    ($then:ident!($($before:tt)*), $english:tt, $own:tt $($after:tt)*) => { $then!($($before)* $own $($after)*) };
+    ($then:ident!($($before:tt)*), $english:tt, $own:tt $($after:tt)*) => {
+        $then!($($before)* $own $($after)*)
+    };
 }
 
 /// Returns 0, because Chinese has no plural.

@@ -70,8 +70,9 @@ fn ProviderStatus(provider: Provider) -> impl IntoView {
         Some(failure) => Either::Left(
             view! { <Note shape=Shape::Down title=(text.failure)(&name) detail=failure /> },
         ),
-        None => Either::Right(
-            view! { <p class="soft">{(text.provider)(&name, &provider.issuer, &provider.groups_claim)}</p> },
-        ),
+        None => {
+            let summary = (text.provider)(&name, &provider.issuer, &provider.groups_claim);
+            Either::Right(view! { <p class="soft">{summary}</p> })
+        }
     }
 }

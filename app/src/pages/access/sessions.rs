@@ -23,9 +23,8 @@ pub fn Sessions() -> impl IntoView {
     subscribe_layout();
     let query = use_query::<SessionsQuery>();
     let changed = move || {
-        query.get().changed.then(
-            || view! { <Note shape=Shape::Ok title=text.profile_page.password_changed detail="" /> },
-        )
+        let title = text.profile_page.password_changed;
+        query.get().changed.then(|| view! { <Note shape=Shape::Ok title detail="" /> })
     };
     view! {
         <PageTitle text=text.profile />

@@ -56,9 +56,8 @@ fn Body(page: TokensPage) -> impl IntoView {
         }
     });
     let table = if page.rows.is_empty() {
-        Either::Left(
-            view! { <Empty icon=IconName::Lock title=page_text.empty detail=page_text.empty_detail /> },
-        )
+        let title = page_text.empty;
+        Either::Left(view! { <Empty icon=IconName::Lock title detail=page_text.empty_detail /> })
     } else {
         let rows = page.rows.into_iter().map(|token| view! { <Row token now /> }).collect_view();
         Either::Right(view! {

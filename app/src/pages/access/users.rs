@@ -101,7 +101,10 @@ fn Users(page: UsersPage, query: UsersQuery) -> impl IntoView {
     let sessions = page.sessions;
     let scopes = page.scopes;
     let selected_id = selected.clone().map(|account| account.id);
-    let selected = selected.map(|account| view! { <AccountDetails account sessions scopes can_manage query=query.clone() now /> });
+    let selected = selected.map(|account| {
+        let query = query.clone();
+        view! { <AccountDetails account sessions scopes can_manage query now /> }
+    });
     let rows = page
         .rows
         .into_iter()

@@ -96,9 +96,8 @@ fn render_consequences(is_edit: bool) -> AnyView {
     let text = &messages().addresses;
     let error = use_form_error().with_untracked(routes::FormError::invalid_field);
     if !matches!(error, Some((_, FieldError::Address(AddressError::UnprovenTree)))) {
-        return erased(
-            view! { <p class="soft">{if is_edit { text.change_hint } else { text.credentials_hint }}</p> },
-        );
+        let hint = if is_edit { text.change_hint } else { text.credentials_hint };
+        return erased(view! { <p class="soft">{hint}</p> });
     }
     erased(view! {
         <label class="check">

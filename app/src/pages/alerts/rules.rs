@@ -324,9 +324,10 @@ fn threshold_form(scopes: Vec<String>, form: ThresholdForm, cancel_url: String) 
             />
         }
     });
-    let labels = edited
-        .is_some_and(Rule::is_ensemble_rule)
-        .then(|| view! { <Field name="labels" label=label(FieldName::Labels) value=labels hint=text.labels_hint /> });
+    let labels = edited.is_some_and(Rule::is_ensemble_rule).then(|| {
+        let label = label(FieldName::Labels);
+        view! { <Field name="labels" label value=labels hint=text.labels_hint /> }
+    });
     erased(view! {
         <form method="post" action=rules_url("").to_string() class="fields">
             <input type="hidden" id="rule" name="rule" value=rule />

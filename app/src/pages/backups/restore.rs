@@ -97,7 +97,10 @@ fn restore_fields(
     // be the only sign of them.
     let may_need_acl = page.backups.iter().any(|backup| backup.hidden_digests > 0)
         || page.restores.iter().any(|(restore, _)| restore.state.failure_reason().is_some());
-    let substitute = may_need_acl.then(|| view! { <Field name="acl" label=text.substitute value="" hint=text.substitute_hint rows=2 /> });
+    let substitute = may_need_acl.then(|| {
+        let hint = text.substitute_hint;
+        view! { <Field name="acl" label=text.substitute value="" hint rows=2 /> }
+    });
     // No target is preselected, because an empty ensemble may belong to another team.
     let targets = page.targets.iter().map(|name| {
         let is_selected = target.with_untracked(|chosen| chosen == name);

@@ -97,7 +97,10 @@ fn Body(logs: LogsInRange, query: LogQuery) -> impl IntoView {
             }
         })
     });
-    let read_error = |(pod, reason): &(String, String)| view! { <Note shape=Shape::Warn title=(text.unreadable)(pod) detail=reason.clone() /> };
+    let read_error = |(pod, reason): &(String, String)| {
+        let title = (text.unreadable)(pod);
+        view! { <Note shape=Shape::Warn title detail=reason.clone() /> }
+    };
     let key = |entry: &LogEntry| (entry.at_ns, entry.myid, entry.text.len(), entry.previous);
     let line = move |entry: LogEntry| {
         let time = zoned_time(&window, entry.at());

@@ -134,9 +134,8 @@ fn part<T>(part: &Result<T, AppError>, render: impl FnOnce(&T) -> AnyView) -> An
         Ok(value) => render(value),
         Err(error) => {
             let description = (messages().problem.describe)(error);
-            erased(
-                view! { <p role="status">{punctuation().join(&[description.message, description.advice])}</p> },
-            )
+            let message = punctuation().join(&[description.message, description.advice]);
+            erased(view! { <p role="status">{message}</p> })
         }
     }
 }
@@ -180,9 +179,8 @@ fn reported(page: &SettingsPage) -> AnyView {
 fn unmanaged(page: &SettingsPage) -> AnyView {
     let text = &messages().settings;
     let href = routes::manifest(&page.name, &Default::default()).to_string();
-    erased(
-        view! { <p class="soft">{text.unmanaged}{punctuation().space}<a href=href>{text.open_yaml}</a></p> },
-    )
+    let link = view! { <a href=href>{text.open_yaml}</a> };
+    erased(view! { <p class="soft">{text.unmanaged}{punctuation().space}{link}</p> })
 }
 
 fn pod_template(fields: &[CurrentPodField]) -> AnyView {

@@ -175,7 +175,10 @@ fn notes(page: &WritesPage) -> AnyView {
             ></progress>
         }
     });
-    let gaps = page.gaps.iter().map(|gap| view! { <Note shape=Shape::Warn title=(text.gap)(gap) detail=(text.gap_advice)(gap) /> });
+    let gaps = page.gaps.iter().map(|gap| {
+        let title = (text.gap)(gap);
+        view! { <Note shape=Shape::Warn title detail=(text.gap_advice)(gap) /> }
+    });
     let cut = page
         .is_cut
         .then(|| view! { <Note shape=Shape::Warn title=text.cut detail=text.cut_advice /> });

@@ -86,7 +86,10 @@ fn Body(
         .is_empty()
         .then(|| view! { <EmptyFleet page=(*page).clone() query=query.clone() /> });
     let is_selectable = page.can_change && page.rows.len() > 1;
-    let table = has_rows.then(|| view! { <Table state=state.clone() query=query.clone() page=page.page is_selectable refetch /> });
+    let table = has_rows.then(|| {
+        let query = query.clone();
+        view! { <Table state=state.clone() query page=page.page is_selectable refetch /> }
+    });
     view! {
         <div class="view fleet-page">
             <Alarm state=state.clone() refetch />

@@ -31,7 +31,10 @@ pub fn Search() -> impl IntoView {
     let history = RwSignal::new(Vec::new());
     Effect::new(move |_| history.set(recent()));
     let no_time = |_: &Vec<SearchHit>| None;
-    let body = move |results: Vec<SearchHit>| view! { <Results results term=term.get_untracked() history /> };
+    let body = move |results: Vec<SearchHit>| {
+        let term = term.get_untracked();
+        view! { <Results results term history /> }
+    };
     view! {
         <PageTitle text=text.title />
         <div class="view objects-page">

@@ -58,8 +58,10 @@ pub fn WhatIf() -> impl IntoView {
 fn Body(page: WhatIfPage, list: Memo<ListQuery>, query: WhatIfQuery) -> impl IntoView {
     let text = &messages().what_if;
     let WhatIfPage { affected, unmatched, domains, pods } = page;
-    let warning = (!unmatched.is_empty())
-        .then(|| view! { <Note shape=Shape::Warn title=(text.unmatched)(&unmatched) detail=text.unmatched_advice /> });
+    let warning = (!unmatched.is_empty()).then(|| {
+        let title = (text.unmatched)(&unmatched);
+        view! { <Note shape=Shape::Warn title detail=text.unmatched_advice /> }
+    });
     let selection = scenario(&query, pods);
     let filter = list_filter(routes::what_if(&query), list, text.filter);
     let rows = reactive(move || domain_list(&domains, &query, &list.get()));

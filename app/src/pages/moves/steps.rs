@@ -30,7 +30,10 @@ pub fn render_stage(status: &MoveStatus) -> AnyView {
             </a>
         }
     });
-    let failure = state.failure.as_ref().map(|cause| view! { <Note shape=Shape::Down title=(messages().request.cause)(cause) detail="" /> });
+    let failure = state.failure.as_ref().map(|cause| {
+        let title = (messages().request.cause)(cause);
+        view! { <Note shape=Shape::Down title detail="" /> }
+    });
     erased(view! {
         <Note shape title detail action />
         {failure}

@@ -83,16 +83,12 @@ fn FormFields(page: OperatorPage) -> impl IntoView {
     let text = &messages().operator;
     let label = messages().problem.field;
     let OperatorPage { namespaces, form, errors, .. } = page;
-    let fields = [
-        FieldName::Namespace,
-        FieldName::Name,
-        FieldName::Watch,
-        FieldName::Topology,
-        FieldName::Repository,
-        FieldName::Project,
-    ];
-    let [namespace_error, name_error, watch_error, topology_error, repository_error, project_error] =
-        fields.map(|name| field_error(&errors, name));
+    let namespace_error = field_error(&errors, FieldName::Namespace);
+    let name_error = field_error(&errors, FieldName::Name);
+    let watch_error = field_error(&errors, FieldName::Watch);
+    let topology_error = field_error(&errors, FieldName::Topology);
+    let repository_error = field_error(&errors, FieldName::Repository);
+    let project_error = field_error(&errors, FieldName::Project);
     let selected = form.topology.trim().to_owned();
     let options = Topology::iter()
         .map(|topology| {

@@ -136,33 +136,46 @@ fn Verdict(state: PageState) -> impl IntoView {
             let done = operation.row.done.to_string();
             let steps = operation.row.steps.to_string();
             let detail = (text.detail)(operation, page.now);
-            let quorum = page.status.as_ref().map(|status| (text.quorum_text)(status, operation.row.state.is_open()));
+            let quorum = page
+                .status
+                .as_ref()
+                .map(|status| (text.quorum_text)(status, operation.row.state.is_open()));
             let stall_note = operator_problem(page).map(text.operator_idle);
-            let faults = faults(page).map(|faults| (faults, routes::ensemble(&operation.row.ensemble).to_string()));
+            let faults = faults(page)
+                .map(|faults| (faults, routes::ensemble(&operation.row.ensemble).to_string()));
             let bar = page.status.as_ref().map(|status| status.quorum_bar.clone());
             let members = page.status.as_ref().map(|status| status.members.clone());
             let now = page.now;
-            let remedy = page
-                .recovery
-                .map(|action| (routes::action(&operation.row.ensemble, action).to_string(), (messages().plan.action_title)(action)));
+            let remedy = page.recovery.map(|action| {
+                (
+                    routes::action(&operation.row.ensemble, action).to_string(),
+                    (messages().plan.action_title)(action),
+                )
+            });
             let explanation = move || {
-                let quorum = quorum
-                    .clone()
-                    .map(|quorum| view! {
+                let quorum = quorum.clone().map(|quorum| {
+                    view! {
                         <p class="next">
                             <strong>{text.quorum}</strong>
                             {punctuation().space}
                             {quorum}
                         </p>
-                    });
-                let stall_note = stall_note.clone().map(|stall_note| view! { <p class="next">{stall_note}</p> });
-                let faults = faults.clone().map(|(faults, href)| view! { <p class="next">{faults}<a href=href>{text.to_remedies}</a></p> });
-                let remedy = remedy.clone().map(|(href, label)| view! {
-                    <p class="next">
-                        <a class="btn primary" href=href>
-                            {label}
-                        </a>
-                    </p>
+                    }
+                });
+                let stall_note =
+                    stall_note.clone().map(|stall_note| view! { <p class="next">{stall_note}</p> });
+                let faults = faults.clone().map(|(faults, href)| {
+                    let link = view! { <a href=href>{text.to_remedies}</a> };
+                    view! { <p class="next">{faults}{link}</p> }
+                });
+                let remedy = remedy.clone().map(|(href, label)| {
+                    view! {
+                        <p class="next">
+                            <a class="btn primary" href=href>
+                                {label}
+                            </a>
+                        </p>
+                    }
                 });
                 view! {
                     <p>{detail.clone()}</p>
@@ -173,7 +186,8 @@ fn Verdict(state: PageState) -> impl IntoView {
                 }
             };
             let footer = move || {
-                let member_list = members.clone().map(|members| view! { <MemberCards members now /> });
+                let member_list =
+                    members.clone().map(|members| view! { <MemberCards members now /> });
                 view! {
                     <progress
                         max=steps.clone()

@@ -96,7 +96,8 @@ fn Results(page: ComparePage) -> impl IntoView {
         }
     });
     if page.rows.is_empty() && next.is_none() && page.denied == 0 {
-        return view! { <Empty icon=IconName::Check title=text.identical detail=text.identical_detail /> }.into_any();
+        let detail = text.identical_detail;
+        return view! { <Empty icon=IconName::Check title=text.identical detail /> }.into_any();
     }
     let summary = (text.summary)(page.rows.len() as u64, page.read, next.is_none());
     let source = format!("{} {}", page.ensemble, page.path);

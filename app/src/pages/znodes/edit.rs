@@ -82,7 +82,10 @@ impl Editing {
             let text = &messages().shell;
             match znode_editing().await {
                 Ok(run) => run(self, name, command),
-                Err(_) => self.show_toast(move || view! { <Note shape=Shape::Down title=text.not_loaded detail=text.not_loaded_detail /> }),
+                Err(_) => self.show_toast(move || {
+                    let detail = text.not_loaded_detail;
+                    view! { <Note shape=Shape::Down title=text.not_loaded detail /> }
+                }),
             }
         });
     }

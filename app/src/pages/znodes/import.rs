@@ -62,7 +62,10 @@ fn body(page: ImportPage, subtree: &BringBackQuery) -> AnyView {
     };
     let origin = (messages().znode_import.origin)(subtree);
     let action = routes::bring_back(&page.ensemble, subtree).to_string();
-    let warning = subtree.partial.then(|| view! { <Note shape=Shape::Warn title=messages().znode_import.partial_backup detail="" /> });
+    let warning = subtree.partial.then(|| {
+        let title = messages().znode_import.partial_backup;
+        view! { <Note shape=Shape::Warn title detail="" /> }
+    });
     erased(view! {
         <p>{origin}</p>
         {warning}

@@ -188,13 +188,17 @@ fn Hits(results: RwSignal<FindPage>) -> impl IntoView {
     reactive(move || {
         results.with(|page| {
             if page.hits.is_empty() {
-                return page
-                    .next
-                    .is_none()
-                    .then(|| view! { <Empty icon=IconName::Search title=text.no_match detail=text.no_match_detail /> })
-                    .into_any();
+                let detail = text.no_match_detail;
+                let empty = page.next.is_none().then(|| {
+                    view! { <Empty icon=IconName::Search title=text.no_match detail /> }
+                });
+                return empty.into_any();
             }
-            let rows = page.hits.iter().map(|hit| hit_row(&page.ensemble, hit, page.read_at)).collect_view();
+            let rows = page
+                .hits
+                .iter()
+                .map(|hit| hit_row(&page.ensemble, hit, page.read_at))
+                .collect_view();
             let HitColumns { path, excerpt, size, version, changed } = text.columns;
             view! {
                 <section class="panel scroll">

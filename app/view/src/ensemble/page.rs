@@ -106,7 +106,8 @@ impl Blocker {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WaitingRequest {
     pub id: RequestId,
-    /// In the order of [`Language`]'s variants. The server words them, as it does for a [`Blocker`].
+    /// In the order of [`Language`]'s variants. The server words them, as it does for a
+    /// [`Blocker`].
     pub titles: [String; Language::VARIANTS.len()],
     pub requested_by: String,
     /// Whether it waits for an approval, and not for its time.

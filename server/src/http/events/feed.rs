@@ -82,7 +82,8 @@ pub(super) fn stream<F: Feed>(services: Services, cx: RequestContext, mut feed: 
                 }
                 feed.reset();
             }
-            let update = match feed.next_update().await.or_else(|| viewer_update(&services, &cx, &mut sent_viewer)) {
+            let update = feed.next_update().await;
+            let update = match update.or_else(|| viewer_update(&services, &cx, &mut sent_viewer)) {
                 Some(update) => update,
                 None if last_sent.elapsed() >= HEARTBEAT_INTERVAL => LiveUpdate::Heartbeat,
                 None => {
@@ -105,7 +106,8 @@ pub(super) fn stream<F: Feed>(services: Services, cx: RequestContext, mut feed: 
                 last_change_sent = last_sent;
             }
             let event = LiveEvent { now: services.clock.now(), update };
-            yield Ok::<_, Infallible>(Event::default().data(serde_json::to_string(&event).unwrap_or_default()));
+            let json = serde_json::to_string(&event).unwrap_or_default();
+            yield Ok::<_, Infallible>(Event::default().data(json));
         }
     };
     (menagerie_api::NO_BUFFERING, Sse::new(events)).into_response()

@@ -78,7 +78,10 @@ pub fn BindingItem(row: BindingRow) -> impl IntoView {
             </form>
         }
     });
-    let source = row.group.map(|group| view! { <span class="dim small">{(text.access.users_page.by_group)(&group)}</span> });
+    let source = row.group.map(|group| {
+        let label = (text.access.users_page.by_group)(&group);
+        view! { <span class="dim small">{label}</span> }
+    });
     view! {
         <li class="row">
             {

@@ -30,7 +30,10 @@ pub fn Row(
             account
                 .bindings
                 .iter()
-                .map(|row| view! { <BindingLabel binding=row.binding.clone() expires_at=row.expires_at /> })
+                .map(|row| {
+                    let binding = row.binding.clone();
+                    view! { <BindingLabel binding expires_at=row.expires_at /> }
+                })
                 .collect_view(),
         )
     };

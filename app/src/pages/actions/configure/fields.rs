@@ -83,9 +83,8 @@ fn field(page: &ConfigurePage, key: SettingKey) -> Option<impl IntoView + use<>>
     let placeholder = setting.default.clone().unwrap_or_default();
     let error = field_error(&page.errors, FieldName::Setting(key));
     let disabled = setting.effect == SettingEffect::Ignored;
-    Some(
-        view! { <Field name=key.key() label=key.key() value hint placeholder disabled error=error /> },
-    )
+    let name = key.key();
+    Some(view! { <Field name label=name value hint placeholder disabled error /> })
 }
 
 /// The choice between restarting the members now and later.

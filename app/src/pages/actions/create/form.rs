@@ -219,7 +219,8 @@ fn StorageClassField(
     let text = messages();
     let label = (text.problem.field)(FieldName::StorageClass);
     if clusters.iter().any(|cluster| !cluster.can_list_classes) {
-        return view! { <Field name="storage_class" label value placeholder=text.create.default_class error /> }.into_any();
+        let placeholder = text.create.default_class;
+        return view! { <Field name="storage_class" label value placeholder error /> }.into_any();
     }
     let mut classes =
         vec![Choice { value: String::new(), label: text.create.default_class.into() }];

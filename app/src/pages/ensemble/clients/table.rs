@@ -195,9 +195,8 @@ fn more_row(level: &'static str, count: u64) -> Option<AnyView> {
 /// Warns from 80% of `maxClientCnxns`, where 0 means no limit.
 fn near_limit(connections: u64, limit: Option<u32>) -> Option<AnyView> {
     let limit = limit.filter(|limit| *limit > 0 && connections * 100 >= u64::from(*limit) * 80)?;
-    Some(erased(
-        view! { <Badge shape=Shape::Warn label=(messages().clients.connections)(connections, limit) /> },
-    ))
+    let label = (messages().clients.connections)(connections, limit);
+    Some(erased(view! { <Badge shape=Shape::Warn label /> }))
 }
 
 /// Lists the first ephemeral znodes of a session, if it has any.

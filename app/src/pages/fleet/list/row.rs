@@ -171,8 +171,9 @@ fn margin(row: &FleetRow) -> impl IntoView + use<> {
             ))
         }
         (_, Some(n)) => EitherOf3::B(n.to_string()),
-        (_, None) => EitherOf3::C(
-            view! { <span>{text.unknown_margin}<span class="vh">" " {messages().shell.unknown}</span></span> },
-        ),
+        (_, None) => {
+            let spoken = view! { <span class="vh">" " {messages().shell.unknown}</span> };
+            EitherOf3::C(view! { <span>{text.unknown_margin}{spoken}</span> })
+        }
     }
 }

@@ -70,7 +70,10 @@ pub fn Cluster(cluster: ClusterPackages) -> impl IntoView {
         let is_any_enabled = packages.iter().any(|package| package.state == PackageState::Enabled);
         let rows = packages
             .into_iter()
-            .map(|package| view! { <PackageItem cluster=cluster_name.clone() package can_manage is_any_enabled /> })
+            .map(|package| {
+                let cluster = cluster_name.clone();
+                view! { <PackageItem cluster package can_manage is_any_enabled /> }
+            })
             .collect_view();
         let actions =
             can_manage.then(|| view! { <th scope="col">{messages().publish.action.actions}</th> });

@@ -203,9 +203,8 @@ fn choice_field(state: &FormState, field: PolicyField, keys: &[&str]) -> AnyView
     let value = state.form.get(field.into_str()).to_owned();
     let hint = (messages().policy_editor.hint)(field).unwrap_or_default();
     let error = field_error(&state.errors, FieldName::Policy(field));
-    erased(
-        view! { <Field name=field.into_str() label=(text.field)(field) value hint error=error choices /> },
-    )
+    let label = (text.field)(field);
+    erased(view! { <Field name=field.into_str() label value hint error choices /> })
 }
 
 fn pod_fields(state: &FormState) -> AnyView {

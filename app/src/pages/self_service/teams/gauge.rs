@@ -37,7 +37,10 @@ pub fn gauge(team: &Team, resource: Resource) -> AnyView {
     let over = limit
         .is_some_and(|limit| used > limit)
         .then(|| view! { <Badge shape=Shape::Warn label=text.over_ceiling /> });
-    let reserved = (reserved > 0).then(|| view! { <span class="dim small">{(text.reserved_amount)(&amount(resource, reserved))}</span> });
+    let reserved = (reserved > 0).then(|| {
+        let label = (text.reserved_amount)(&amount(resource, reserved));
+        view! { <span class="dim small">{label}</span> }
+    });
     view! {
         <div class="use">
             <span>

@@ -121,8 +121,8 @@ fn receiver_warning(scope: &Scope, can_add: bool) -> AnyView {
             }
         })
     };
-    view! { <Note shape=Shape::Warn title=text.no_receiver detail=text.no_receiver_detail action /> }
-        .into_any()
+    let detail = text.no_receiver_detail;
+    view! { <Note shape=Shape::Warn title=text.no_receiver detail action /> }.into_any()
 }
 
 #[component]

@@ -37,6 +37,9 @@ use crate::{
     pages::znodes::change::{fields, policy_fields, submit_button, subtree_panel, warnings},
 };
 
+/// A form's target and its fields.
+type Post = (routes::Href, FormData);
+
 /// The target of a dialog.
 #[derive(Clone)]
 pub struct Subject {
@@ -258,7 +261,7 @@ impl Dialog {
     fn submit(self, form: &HtmlFormElement) {
         let subject = self.subject.get_value();
         let conflict = self.conflict.get_untracked();
-        let prepare = |(index, page): (usize, &ZnodeChangePage)| -> Result<(routes::Href, FormData), JsValue> {
+        let prepare = |(index, page): (usize, &ZnodeChangePage)| -> Result<Post, JsValue> {
             let data = FormData::new_with_form(form)?;
             for (name, value) in fields::hidden_values(page) {
                 data.set_with_str(name, &value)?;
@@ -279,12 +282,7 @@ impl Dialog {
     }
 
     /// Posts the changes in order, until one fails or the dialog is closed.
-    async fn send(
-        self,
-        subject: Subject,
-        posts: Vec<(routes::Href, FormData)>,
-        mut outcome: Outcome,
-    ) {
+    async fn send(self, subject: Subject, posts: Vec<Post>, mut outcome: Outcome) {
         let sent_text = subject.draft.as_ref().map(|draft| draft.text.get_untracked());
         let all = posts.len();
         let mut done = 0;
