@@ -14,27 +14,7 @@ use crate::{
 /// Renders nothing for an empty list.
 pub fn checklist(steps: Checklist) -> Option<AnyView> {
     let text = &messages().shell;
-    let row = |(step, is_done): (SetupStep, bool)| {
-        let Explained { title, detail } = (text.setup_step)(step);
-        let shape = if is_done { Shape::Ok } else { Shape::Wait };
-        let content = if is_done {
-            let done = text.step_done;
-            erased(view! { <span class="dim">{title}<span class="vh">" "{done}</span></span> })
-        } else {
-            erased(view! {
-                <a href=routes::setup_step(step).to_string()>{title}</a>
-                <br />
-                <span class="soft">{detail}</span>
-            })
-        };
-        view! {
-            <li data-s=shape.into_str()>
-                <Mark shape />
-                <p>{content}</p>
-            </li>
-        }
-    };
-    let rows: Vec<_> = steps.into_iter().map(row).collect();
+    let rows: Vec<_> = steps.into_iter().map(step_row).collect();
     (!rows.is_empty()).then(|| {
         erased(view! {
             <Panel id="checklist" title=text.checklist>
@@ -42,4 +22,26 @@ pub fn checklist(steps: Checklist) -> Option<AnyView> {
             </Panel>
         })
     })
+}
+
+fn step_row((step, is_done): (SetupStep, bool)) -> impl IntoView {
+    let text = &messages().shell;
+    let Explained { title, detail } = (text.setup_step)(step);
+    let shape = if is_done { Shape::Ok } else { Shape::Wait };
+    let content = if is_done {
+        let done = text.step_done;
+        erased(view! { <span class="dim">{title}<span class="vh">" "{done}</span></span> })
+    } else {
+        erased(view! {
+            <a href=routes::setup_step(step).to_string()>{title}</a>
+            <br />
+            <span class="soft">{detail}</span>
+        })
+    };
+    view! {
+        <li data-s=shape.into_str()>
+            <Mark shape />
+            <p>{content}</p>
+        </li>
+    }
 }

@@ -113,20 +113,12 @@ pub fn MemberCell(cell: VoterState, votes: bool) -> impl IntoView {
 #[component]
 pub fn QuorumLegend() -> impl IntoView {
     let text = &messages().quorum_bar;
-    let item = |cell: VoterState, votes: bool, label: &'static str| {
-        view! {
-            <li>
-                <MemberCell cell votes />
-                {label}
-            </li>
-        }
-    };
     let voters =
-        text.legend.into_iter().map(|(cell, label)| item(cell, true, label)).collect_view();
+        text.legend.into_iter().map(|(cell, label)| legend_item(cell, true, label)).collect_view();
     view! {
         <ul class="legend" aria-label=messages().fleet.quorum>
             {voters}
-            {item(VoterState::Follower, false, text.observer)}
+            {legend_item(VoterState::Follower, false, text.observer)}
             <li>
                 <span class="qs" aria-hidden="true">
                     <i></i>
@@ -134,5 +126,14 @@ pub fn QuorumLegend() -> impl IntoView {
                 {text.divider}
             </li>
         </ul>
+    }
+}
+
+fn legend_item(cell: VoterState, votes: bool, label: &'static str) -> impl IntoView {
+    view! {
+        <li>
+            <MemberCell cell votes />
+            {label}
+        </li>
     }
 }

@@ -13,11 +13,6 @@ use crate::{
 pub fn ThemeSwitch() -> impl IntoView {
     let text = &messages().shell;
     let selected = use_theme();
-    let name = |theme| match theme {
-        Theme::System => text.theme_system,
-        Theme::Light => text.theme_light,
-        Theme::Dark => text.theme_dark,
-    };
     // The signal is disposed if the client disconnects during rendering.
     let is_selected = move |theme| selected.try_get() == Some(theme);
     let buttons = Theme::iter().map(|theme| {
@@ -28,7 +23,7 @@ pub fn ThemeSwitch() -> impl IntoView {
                 aria-pressed=move || if is_selected(theme) { "true" } else { "false" }
                 on:click=move |_| set_theme(selected, theme)
             >
-                {name(theme)}
+                {theme_name(theme)}
             </button>
         }
     });
@@ -36,5 +31,14 @@ pub fn ThemeSwitch() -> impl IntoView {
         <div class="join theme" role="group" aria-label=text.theme>
             {buttons.collect_view()}
         </div>
+    }
+}
+
+fn theme_name(theme: Theme) -> &'static str {
+    let text = &messages().shell;
+    match theme {
+        Theme::System => text.theme_system,
+        Theme::Light => text.theme_light,
+        Theme::Dark => text.theme_dark,
     }
 }

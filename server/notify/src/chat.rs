@@ -87,13 +87,7 @@ pub(super) async fn wecom(message: &Message<'_>, url: Url) -> Result<(), Deliver
 pub(super) async fn teams(message: &Message<'_>, url: Url) -> Result<(), DeliveryError> {
     let text = format_text(message, MAX_BYTES);
     // A TextBlock would be parsed as Markdown.
-    let block = |line: &str| {
-        json!({
-            "type": "RichTextBlock",
-            "inlines": [{ "type": "TextRun", "text": line }],
-        })
-    };
-    let body: Vec<Value> = text.lines().filter(|line| !line.is_empty()).map(block).collect();
+    let body: Vec<Value> = text.lines().filter(|line| !line.is_empty()).map(text_block).collect();
     let link = message
         .summaries()
         .next()
@@ -107,6 +101,13 @@ pub(super) async fn teams(message: &Message<'_>, url: Url) -> Result<(), Deliver
     let attachment =
         json!({ "contentType": "application/vnd.microsoft.card.adaptive", "content": card });
     send(message, url, json!({ "type": "message", "attachments": [attachment] })).await
+}
+
+fn text_block(line: &str) -> Value {
+    json!({
+        "type": "RichTextBlock",
+        "inlines": [{ "type": "TextRun", "text": line }],
+    })
 }
 
 async fn send(message: &Message<'_>, url: Url, body: Value) -> Result<(), DeliveryError> {

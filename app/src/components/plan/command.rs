@@ -161,11 +161,8 @@ fn curl_command(plan: &Plan, reason: &str) -> String {
 /// Returns the fields for a new ensemble's settings, TLS and SASL.
 fn feature_fields(spec: &CreateSpec) -> Map<String, Value> {
     let security = &spec.security;
-    let line = |change: &SettingChange| {
-        format!("{}={}", change.key.key(), change.after.as_deref().unwrap_or_default())
-    };
     let mut fields = into_object(json!({
-        "settings": spec.settings.iter().map(line).collect::<Vec<_>>().join("\n"),
+        "settings": spec.settings.iter().map(setting_line).collect::<Vec<_>>().join("\n"),
         "tls": security.certificate_source().map(ToString::to_string),
         "plaintext": (!security.allows_plaintext()).then_some(false),
         "memberSasl": (security.member_sasl != Enforcement::Off).then_some(true),
@@ -174,6 +171,10 @@ fn feature_fields(spec: &CreateSpec) -> Map<String, Value> {
     }));
     fields.retain(|_, value| !value.is_null() && *value != "");
     fields
+}
+
+fn setting_line(change: &SettingChange) -> String {
+    format!("{}={}", change.key.key(), change.after.as_deref().unwrap_or_default())
 }
 
 fn into_object(value: Value) -> Map<String, Value> {

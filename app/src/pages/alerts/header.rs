@@ -21,21 +21,14 @@ pub enum Tab {
 #[component]
 pub fn ProblemsHeader(tab: Tab, frame: AlertsFrame, scope: String) -> impl IntoView {
     let text = &messages().alerts;
-    let url = |tab: Tab, scope: &str| match tab {
-        Tab::Open => routes::problems(scope).to_string(),
-        Tab::Rules => {
-            routes::alert_rules(&ThresholdForm { scope: scope.into(), ..ThresholdForm::default() })
-                .to_string()
-        }
-    };
     let tabs = [(Tab::Open, text.open_problems), (Tab::Rules, text.rules)].map(|(other, label)| {
         view! {
-            <a href=url(other, &scope) aria-current=(other == tab).then_some("page")>
+            <a href=tab_url(other, &scope) aria-current=(other == tab).then_some("page")>
                 {label}
             </a>
         }
     });
-    let unfiltered_url = url(tab, "");
+    let unfiltered_url = tab_url(tab, "");
     let filter = (!scope.is_empty() && scope != "*").then(|| {
         view! {
             <p class="row">
@@ -50,6 +43,16 @@ pub fn ProblemsHeader(tab: Tab, frame: AlertsFrame, scope: String) -> impl IntoV
         </nav>
         {filter}
         {delivery_warning(&frame, true)}
+    }
+}
+
+fn tab_url(tab: Tab, scope: &str) -> String {
+    match tab {
+        Tab::Open => routes::problems(scope).to_string(),
+        Tab::Rules => {
+            routes::alert_rules(&ThresholdForm { scope: scope.into(), ..ThresholdForm::default() })
+                .to_string()
+        }
     }
 }
 

@@ -61,21 +61,14 @@ fn protection(page: &BackupsPage) -> AnyView {
 fn next_step(page: &BackupsPage) -> Option<AnyView> {
     let text = &messages().protection;
     let coverage = page.coverage.as_ref()?;
-    let help = |target, label: &'static str| {
-        erased(view! {
-            <a class="btn" href=routes::help_page(target).to_string()>
-                {label}
-            </a>
-        })
-    };
     if !coverage.has_storage {
-        return Some(help("backups/portable.md#storage", text.set_up_storage));
+        return Some(help_link("backups/portable.md#storage", text.set_up_storage));
     }
     if coverage.may_read_files == Some(false)
         && !coverage.lacks_pods
         && (coverage.wants_logs() || (coverage.requested().is_some() && !coverage.kinds().any()))
     {
-        return Some(help("backups/exact.md#turn-them-on", text.grant_files));
+        return Some(help_link("backups/exact.md#turn-them-on", text.grant_files));
     }
     if !page.can_manage || page.is_busy() {
         return None;
@@ -86,7 +79,7 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
                 <button class="btn">{messages().backups.back_up}</button>
             </form>
         }),
-        None if coverage.is_fixed => help("backups/overview.md", text.turn_on),
+        None if coverage.is_fixed => help_link("backups/overview.md", text.turn_on),
         None => {
             let mode = if coverage.may_read_files == Some(true) {
                 BackupMode::Continuous
@@ -102,6 +95,14 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
                 </form>
             })
         }
+    })
+}
+
+fn help_link(target: &str, label: &'static str) -> AnyView {
+    erased(view! {
+        <a class="btn" href=routes::help_page(target).to_string()>
+            {label}
+        </a>
     })
 }
 

@@ -312,16 +312,6 @@ fn write_row(page: &PastPage, write: &PastWrite) -> AnyView {
     // One pod or address may have several. The name of an unknown client is its session already.
     let known = write.session.as_ref().filter(|session| page.clients.contains_key(*session));
     let session = known.map(|session| format!(" · {session}")).unwrap_or_default();
-    let side = |label: &'static str, side: &Option<PastVersion>| {
-        side.as_ref().map(|side| {
-            view! {
-                <div>
-                    <p class="dim">{label}</p>
-                    {version(side)}
-                </div>
-            }
-        })
-    };
     let bring_back = write.whole_at.map(|zxid| {
         if !page.can_import {
             return erased(view! { <span class="soft">{text.export_hint}</span> });
@@ -347,8 +337,23 @@ fn write_row(page: &PastPage, write: &PastWrite) -> AnyView {
                 {bring_back}
             </div>
             <div class="sides">
-                {side(text.before, &write.before)}{side(text.after, &write.after)}
+                {labeled_version(text.before, &write.before)}
+                {labeled_version(text.after, &write.after)}
             </div>
         </li>
+    })
+}
+
+fn labeled_version(
+    label: &'static str,
+    side: &Option<PastVersion>,
+) -> Option<impl IntoView + use<>> {
+    side.as_ref().map(|side| {
+        view! {
+            <div>
+                <p class="dim">{label}</p>
+                {version(side)}
+            </div>
+        }
     })
 }

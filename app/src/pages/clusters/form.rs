@@ -21,24 +21,13 @@ kubectl -n menagerie get secret menagerie-token -o jsonpath='{.data.token}{"\n"}
 #[component]
 pub fn AddCluster(input: ClusterConnection) -> impl IntoView {
     let text = &messages().clusters;
-    let download = |is_read_only, label: &'static str| {
-        view! {
-            <a
-                class="btn s"
-                rel="external"
-                download=MANIFEST_FILE
-                href=routes::cluster_manifest(is_read_only).to_string()
-            >
-                {label}
-            </a>
-        }
-    };
     view! {
         <Panel id="add" title=text.add>
             <div class="body stack">
                 <p>{text.step_manifest}</p>
                 <div class="row">
-                    {download(false, text.manifest)}{download(true, text.manifest_read_only)}
+                    {download_link(false, text.manifest)}
+                    {download_link(true, text.manifest_read_only)}
                 </div>
                 <p>
                     {text.step_commands}{punctuation().space}<CopyButton text=COMMANDS.to_owned() />
@@ -50,6 +39,19 @@ pub fn AddCluster(input: ClusterConnection) -> impl IntoView {
                 <ConnectionForm input is_new=true />
             </div>
         </Panel>
+    }
+}
+
+fn download_link(is_read_only: bool, label: &'static str) -> impl IntoView {
+    view! {
+        <a
+            class="btn s"
+            rel="external"
+            download=MANIFEST_FILE
+            href=routes::cluster_manifest(is_read_only).to_string()
+        >
+            {label}
+        </a>
     }
 }
 

@@ -204,19 +204,14 @@ fn Filters(
     window: Arc<TimeWindow>,
 ) -> impl IntoView {
     let text = &messages().logs;
-    let option = |value: &str, label: &str, selected: &str| {
-        view! {
-            <option value=value.to_owned() selected={value == selected}>
-                {label.to_owned()}
-            </option>
-        }
-    };
     let pods = members
         .iter()
-        .map(|(pod, myid)| option(pod, &(messages().timeline.about_member)(*myid, pod), &query.pod))
+        .map(|(pod, myid)| {
+            select_option(pod, &(messages().timeline.about_member)(*myid, pod), &query.pod)
+        })
         .collect_view();
     let levels = LogLevel::iter()
-        .map(|level| option(level.into_str(), (text.level_option)(level), &query.level))
+        .map(|level| select_option(level.into_str(), (text.level_option)(level), &query.level))
         .collect_view();
     let download_url = routes::logs_file(&name, &query.within(&window)).to_string();
     let (action, hidden) = form_target(&routes::logs_in(&name, &window.query));
@@ -254,5 +249,13 @@ fn Filters(
                 {text.download}
             </a>
         </form>
+    }
+}
+
+fn select_option(value: &str, label: &str, selected: &str) -> impl IntoView + use<> {
+    view! {
+        <option value=value.to_owned() selected={value == selected}>
+            {label.to_owned()}
+        </option>
     }
 }

@@ -154,14 +154,17 @@ fn list(rows: impl IntoIterator<Item = (String, AnyView)>) -> AnyView {
 }
 
 fn configured(settings: &[CurrentSetting]) -> AnyView {
-    let value = |setting: &CurrentSetting| match (&setting.value, &setting.default) {
+    list(settings.iter().map(|setting| (setting.key.key().to_owned(), setting_value(setting))))
+}
+
+fn setting_value(setting: &CurrentSetting) -> AnyView {
+    match (&setting.value, &setting.default) {
         (Some(value), _) => erased(value.clone()),
         (None, Some(default)) if !default.is_empty() => {
             erased(view! { <span class="dim">{(messages().settings.default)(default)}</span> })
         }
         (None, _) => erased(Dash()),
-    };
-    list(settings.iter().map(|setting| (setting.key.key().to_owned(), value(setting))))
+    }
 }
 
 fn reported(page: &SettingsPage) -> AnyView {
@@ -184,32 +187,32 @@ fn unmanaged(page: &SettingsPage) -> AnyView {
 }
 
 fn pod_template(fields: &[CurrentPodField]) -> AnyView {
+    list(fields.iter().filter_map(pod_field_row))
+}
+
+fn pod_field_row(field: &CurrentPodField) -> Option<(String, AnyView)> {
     let text = &messages().pod_template;
-    let row = |field: &CurrentPodField| {
-        let value = field.value.as_deref().filter(|value| !value.is_empty())?;
-        let is_choice = matches!(field.key.format(), PodValueFormat::OneOf(_));
-        let value = if is_choice { (text.choice)(field.key, value) } else { value.to_owned() };
-        Some(((text.label)(field.key).to_owned(), erased(value)))
-    };
-    list(fields.iter().filter_map(row))
+    let value = field.value.as_deref().filter(|value| !value.is_empty())?;
+    let is_choice = matches!(field.key.format(), PodValueFormat::OneOf(_));
+    let value = if is_choice { (text.choice)(field.key, value) } else { value.to_owned() };
+    Some(((text.label)(field.key).to_owned(), erased(value)))
 }
 
 fn volumes(claims: &[ClaimState]) -> AnyView {
+    list(claims.iter().map(|claim| (claim.name.clone(), describe_claim(claim))))
+}
+
+fn describe_claim(claim: &ClaimState) -> AnyView {
     let text = &messages().expand_volumes;
-    let describe = |claim: &ClaimState| {
-        let size = match &claim.capacity {
-            None => text.unavailable.to_owned(),
-            Some(capacity) if claim.is_growing() => (text.growing)(capacity, &claim.requested),
-            Some(capacity) => capacity.clone(),
-        };
-        erased(view! {
-            {size}
-            <span class="dim">
-                {claim.storage_class.as_ref().map(|class| format!(" · {class}"))}
-            </span>
-        })
+    let size = match &claim.capacity {
+        None => text.unavailable.to_owned(),
+        Some(capacity) if claim.is_growing() => (text.growing)(capacity, &claim.requested),
+        Some(capacity) => capacity.clone(),
     };
-    list(claims.iter().map(|claim| (claim.name.clone(), describe(claim))))
+    erased(view! {
+        {size}
+        <span class="dim">{claim.storage_class.as_ref().map(|class| format!(" · {class}"))}</span>
+    })
 }
 
 fn security(overview: &SecurityOverview) -> AnyView {

@@ -32,17 +32,9 @@ pub fn Installation() -> impl IntoView {
 }
 
 fn body(page: InstallationPage) -> AnyView {
-    let card = |section: SettingsSection| {
-        view! {
-            <a href=routes::settings_section(section).to_string()>
-                <b>{(messages().shell.settings_section)(section)}</b>
-                <span class="soft small">{(messages().installation.section)(section)}</span>
-            </a>
-        }
-    };
     erased(view! {
         <nav class="pick" aria-label=messages().shell.settings>
-            {page.sections.into_iter().map(card).collect_view()}
+            {page.sections.into_iter().map(section_card).collect_view()}
         </nav>
         {checklist(page.checklist)}
         {page.backups.map(backups)}
@@ -50,17 +42,19 @@ fn body(page: InstallationPage) -> AnyView {
     })
 }
 
+fn section_card(section: SettingsSection) -> impl IntoView {
+    view! {
+        <a href=routes::settings_section(section).to_string()>
+            <b>{(messages().shell.settings_section)(section)}</b>
+            <span class="soft small">{(messages().installation.section)(section)}</span>
+        </a>
+    }
+}
+
 fn backups(BackupSettings { has_storage, values }: BackupSettings) -> AnyView {
     let text = &messages().installation;
-    let row = |(key, value): (String, String)| {
-        let value = if value.is_empty() { erased(Dash()) } else { erased(value) };
-        view! {
-            <dt class="mono">{key}</dt>
-            <dd class="mono">{value}</dd>
-        }
-    };
     let content = if has_storage {
-        erased(view! { <dl class="kv">{values.into_iter().map(row).collect_view()}</dl> })
+        erased(view! { <dl class="kv">{values.into_iter().map(setting_row).collect_view()}</dl> })
     } else {
         erased(view! { <p>{text.no_storage}</p> })
     };
@@ -72,19 +66,16 @@ fn backups(BackupSettings { has_storage, values }: BackupSettings) -> AnyView {
     })
 }
 
+fn setting_row((key, value): (String, String)) -> impl IntoView {
+    let value = if value.is_empty() { erased(Dash()) } else { erased(value) };
+    view! {
+        <dt class="mono">{key}</dt>
+        <dd class="mono">{value}</dd>
+    }
+}
+
 fn versions(versions: Vec<VersionOffer>) -> AnyView {
     let text = &messages().installation;
-    let row = |VersionOffer { version, image, driver }| {
-        view! {
-            <tr>
-                <th scope="row" class="mono">
-                    {version}
-                </th>
-                <td>{(messages().health.driver)(driver)}</td>
-                <td class="mono">{image}</td>
-            </tr>
-        }
-    };
     let headings = ["version", "driver", "image"].map(|key| {
         view! {
             <th scope="col" class="mono">
@@ -95,7 +86,7 @@ fn versions(versions: Vec<VersionOffer>) -> AnyView {
     let content = if versions.is_empty() {
         erased(view! { <p class="body">{messages().upgrade.none}</p> })
     } else {
-        let rows = versions.into_iter().map(row).collect_view();
+        let rows = versions.into_iter().map(version_row).collect_view();
         erased(view! {
             <div class="scroll" tabindex="0" role="group" aria-labelledby="versions">
                 <table class="tbl">
@@ -113,6 +104,18 @@ fn versions(versions: Vec<VersionOffer>) -> AnyView {
             {manual_link("reference/configuration.md#versions", text.add_version)}
         </Panel>
     })
+}
+
+fn version_row(VersionOffer { version, image, driver }: VersionOffer) -> impl IntoView {
+    view! {
+        <tr>
+            <th scope="row" class="mono">
+                {version}
+            </th>
+            <td>{(messages().health.driver)(driver)}</td>
+            <td class="mono">{image}</td>
+        </tr>
+    }
 }
 
 /// The link causes a full load, because the router would look for its anchor before the page has

@@ -81,15 +81,6 @@ fn body(page: RequestsPage, query: RequestQuery) -> impl IntoView {
 
 fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
     let text = &messages().request;
-    let url = |view: RequestView, state: &str, scope: &str| {
-        routes::requests(&RequestQuery {
-            view: view.into_str().into(),
-            state: state.into(),
-            scope: scope.into(),
-            before: String::new(),
-        })
-        .to_string()
-    };
     let views = RequestView::iter().map(|choice| {
         let count = (choice == RequestView::Inbox && page.inbox > 0).then(|| {
             view! {
@@ -100,7 +91,7 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
         view! {
             <a
                 class="chip"
-                href=url(choice, "", &query.scope)
+                href=list_url(choice, "", &query.scope)
                 aria-current=(choice == page.view).then_some("true")
             >
                 {(text.view)(choice)}
@@ -110,7 +101,7 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
     });
     let scope = (!query.scope.is_empty()).then(|| {
         view! {
-            <a class="chip" href=url(page.view, &query.state, "") title=text.clear_filter>
+            <a class="chip" href=list_url(page.view, &query.state, "") title=text.clear_filter>
                 {query.scope.clone()}
                 <Icon name=IconName::Cross />
             </a>
@@ -120,7 +111,7 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
         let chips = RequestState::iter().map(|state| {
             let is_selected = query.state == state.into_str();
             let href =
-                url(page.view, if is_selected { "" } else { state.into_str() }, &query.scope);
+                list_url(page.view, if is_selected { "" } else { state.into_str() }, &query.scope);
             view! {
                 <a class="chip" href=href aria-current=is_selected.then_some("true")>
                     {(text.state)(state)}
@@ -140,4 +131,14 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
         </nav>
         {states}
     })
+}
+
+fn list_url(view: RequestView, state: &str, scope: &str) -> String {
+    routes::requests(&RequestQuery {
+        view: view.into_str().into(),
+        state: state.into(),
+        scope: scope.into(),
+        before: String::new(),
+    })
+    .to_string()
 }

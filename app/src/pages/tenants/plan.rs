@@ -148,16 +148,20 @@ pub fn render_refusal<T>(plan: Option<&Result<T, AppError>>) -> Option<AnyView> 
 
 pub fn render_isolation(facts: &[IsolationFact]) -> AnyView {
     let text = &messages().tenants;
-    let render_fact = |fact: &IsolationFact| {
-        let shape = fact.is_protective().map_or(Shape::Unknown, |is_protective| {
-            if is_protective { Shape::Ok } else { Shape::Warn }
-        });
-        check_row(shape, (text.isolation_fact)(fact), None)
-    };
-    let rows: Vec<_> = facts.iter().map(render_fact).collect();
+    let rows: Vec<_> = facts.iter().map(render_isolation_fact).collect();
     erased(view! {
         <Panel id="isolation" title=text.isolation>
             <ul class="guards">{rows}</ul>
         </Panel>
     })
+}
+
+fn render_isolation_fact(fact: &IsolationFact) -> AnyView {
+    let text = &messages().tenants;
+    let shape = match fact.is_protective() {
+        Some(true) => Shape::Ok,
+        Some(false) => Shape::Warn,
+        None => Shape::Unknown,
+    };
+    check_row(shape, (text.isolation_fact)(fact), None)
 }

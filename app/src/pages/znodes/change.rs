@@ -215,16 +215,6 @@ fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
     } else {
         conflict.theirs
     };
-    let diff = |title: &'static str, lines: Vec<DiffLine>| {
-        view! {
-            <figure>
-                <figcaption class="soft">{title}</figcaption>
-                <div class="diff" tabindex="0" role="region" aria-label=title>
-                    {lines.into_iter().map(diff_line).collect_view()}
-                </div>
-            </figure>
-        }
-    };
     let action =
         routes::znode_change(&page.ensemble, page.action, &page.path.to_string()).to_string();
     let form = page.form;
@@ -262,13 +252,25 @@ fn ConflictPanel(conflict: Conflict, page: ZnodeChangePage) -> impl IntoView {
     view! {
         <Note shape=Shape::Warn title=heading detail />
         <div class="two">
-            {diff(text.their_change, their_diff)}{diff(text.your_change, conflict.ours)}
+            {diff_figure(text.their_change, their_diff)}
+            {diff_figure(text.your_change, conflict.ours)}
         </div>
         <div class="row">
             {merge}<a class="btn" href=discard_url>
                 {text.discard}
             </a>
         </div>
+    }
+}
+
+fn diff_figure(title: &'static str, lines: Vec<DiffLine>) -> impl IntoView {
+    view! {
+        <figure>
+            <figcaption class="soft">{title}</figcaption>
+            <div class="diff" tabindex="0" role="region" aria-label=title>
+                {lines.into_iter().map(diff_line).collect_view()}
+            </div>
+        </figure>
     }
 }
 

@@ -173,29 +173,24 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
     let text = &messages().znodes;
     let client_text = &messages().clients;
     let session = page.stat.ephemeral_owner?;
-    let row = |label: &'static str, value: String, note: Option<String>| {
-        view! {
-            <li>
-                <span class="dim">{label}</span>
-                <b class="mono">{value}</b>
-                <span class="soft">{note}</span>
-            </li>
-        }
-    };
     let (rows, footer) = match page.ephemeral_owner {
-        SessionOwner::Unknown => (vec![row(text.session, session, None)], None),
+        SessionOwner::Unknown => (vec![stat_row(text.session, session, None)], None),
         SessionOwner::Unlisted { is_disconnected, last_seen } => {
-            let mut rows = vec![row(text.session, session.clone(), None)];
+            let mut rows = vec![stat_row(text.session, session.clone(), None)];
             let seen = last_seen.map(|client| (client_text.known_client)(&session, Some(&client)));
             rows.extend(seen.map(|client| {
-                row(client_text.client, client, Some(client_text.last_seen.to_owned()))
+                stat_row(client_text.client, client, Some(client_text.last_seen.to_owned()))
             }));
             (rows, is_disconnected.then(|| client_text.disconnected.to_owned()))
         }
         SessionOwner::Client { client, znodes } => {
             let mut rows = vec![
-                row(text.session, session, Some((client_text.session_timeout)(client.timeout_ms))),
-                row(
+                stat_row(
+                    text.session,
+                    session,
+                    Some((client_text.session_timeout)(client.timeout_ms)),
+                ),
+                stat_row(
                     client_text.client,
                     client.address.clone(),
                     Some((client_text.connected_to)(&client.member)),
@@ -205,16 +200,18 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
                 client
                     .user
                     .as_deref()
-                    .map(|user| row(client_text.user, escape_invisible(user), None)),
+                    .map(|user| stat_row(client_text.user, escape_invisible(user), None)),
             );
             if let Some(pod) = &client.pod {
-                rows.push(row(
+                rows.push(stat_row(
                     client_text.pod,
                     format!("{}/{}", pod.namespace, pod.name),
                     pod.node.as_deref().map(client_text.on_node),
                 ));
                 rows.extend(
-                    pod.workload.clone().map(|workload| row(client_text.workload, workload, None)),
+                    pod.workload
+                        .clone()
+                        .map(|workload| stat_row(client_text.workload, workload, None)),
                 );
             }
             (rows, Some((client_text.expiry_note)(znodes, client.timeout_ms)))
@@ -226,6 +223,16 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
             {footer.map(|footer| view! { <p class="more">{footer}</p> })}
         </Panel>
     })
+}
+
+fn stat_row(label: &'static str, value: String, note: Option<String>) -> impl IntoView {
+    view! {
+        <li>
+            <span class="dim">{label}</span>
+            <b class="mono">{value}</b>
+            <span class="soft">{note}</span>
+        </li>
+    }
 }
 
 /// The selected znode's ACL, with a warning if the ensemble doesn't enforce ACLs.

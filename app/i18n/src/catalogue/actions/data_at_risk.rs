@@ -162,19 +162,20 @@ pub fn note(data: &DataAtRisk) -> String {
 
 /// Describes data loss that was detected after a pod was replaced.
 pub fn data_lost(pod: &str, before: &DataWatermark, after: &DataWatermark) -> String {
-    let watermark = |watermark: &DataWatermark| {
-        message!(
-            "{} at zxid {}",
-            "zxid 为 {1}，共 {0}",
-            count::znodes(watermark.znodes),
-            watermark.zxid
-        )
-    };
     message!(
         "Data was lost: {pod} has {}, and there were {} before. Stop the clients, then restore a \
          backup or the volume of another member.",
         "数据丢失：{pod} 现在是 {}，之前是 {}。请停止客户端，然后恢复备份或其他成员的卷。",
-        watermark(after),
-        watermark(before)
+        describe_watermark(after),
+        describe_watermark(before)
+    )
+}
+
+fn describe_watermark(watermark: &DataWatermark) -> String {
+    message!(
+        "{} at zxid {}",
+        "zxid 为 {1}，共 {0}",
+        count::znodes(watermark.znodes),
+        watermark.zxid
     )
 }

@@ -194,16 +194,8 @@ fn fact(problem: &OperatorProblem) -> String {
             )
         }
         OperatorProblem::Drifted { object, parent, fields } => {
-            let field = |f: &DriftedField| {
-                message!(
-                    "{} {} instead of {}",
-                    "{} 是 {}，声明的是 {}",
-                    f.field,
-                    f.actual,
-                    f.declared
-                )
-            };
-            let fields = fields.iter().map(field).collect::<Vec<_>>().join(text!(", ", "；"));
+            let fields =
+                fields.iter().map(describe_drift).collect::<Vec<_>>().join(text!(", ", "；"));
             message!(
                 "{object} differs from {parent} ({fields}); the next change reverts it.",
                 "{object} 的值与 {parent} 声明的不同（{fields}）；下一次任何更改都会将其还原。"
@@ -237,6 +229,10 @@ fn fact(problem: &OperatorProblem) -> String {
             message!("{object} is stopped.", "已要求 {object} 不运行任何成员。")
         }
     }
+}
+
+fn describe_drift(f: &DriftedField) -> String {
+    message!("{} {} instead of {}", "{} 是 {}，声明的是 {}", f.field, f.actual, f.declared)
 }
 
 const fn advice(problem: &OperatorProblem) -> Option<&'static str> {

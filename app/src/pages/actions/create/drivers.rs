@@ -58,11 +58,14 @@ fn clusters_with_driver(clusters: &[ClusterOffer], kind: DriverKind) -> Vec<Stri
 
 /// Returns a hint for each cluster that has OpenSaola but can't use it yet.
 fn setup_hints(clusters: &[ClusterOffer]) -> Vec<String> {
-    let hint = |cluster: &ClusterOffer| match cluster.package {
+    clusters.iter().filter_map(missing_prerequisite).collect()
+}
+
+fn missing_prerequisite(cluster: &ClusterOffer) -> Option<String> {
+    match cluster.package {
         Err(MissingPrerequisite::Platform) | Ok(_) => None,
         Err(missing) => Some((messages().create.platform_missing)(&cluster.name, missing)),
-    };
-    clusters.iter().filter_map(hint).collect()
+    }
 }
 
 /// A driver's radio button. If no cluster has the operator, it is disabled and says what to

@@ -123,27 +123,28 @@ fn yaml_link(ensemble: &EnsembleName, kind: &str, object: &str) -> impl IntoView
 }
 
 fn condition_list(conditions: &[LayerCondition]) -> impl IntoView + use<> {
-    let line = |condition: &LayerCondition| {
-        let detail = [condition.reason.clone(), condition.message.clone()]
-            .into_iter()
-            .flatten()
-            .collect::<Vec<_>>()
-            .join(": ");
-        view! {
-            <li>
-                <span class="mono">{condition.kind.clone()}</span>
-                " "
-                {condition.status.clone()}
-                " "
-                <span class="dim">{detail}</span>
-            </li>
-        }
-    };
     view! {
         <details>
             <summary class="soft">{messages().owner.conditions}</summary>
-            <ul>{conditions.iter().map(line).collect::<Vec<_>>()}</ul>
+            <ul>{conditions.iter().map(condition_line).collect::<Vec<_>>()}</ul>
         </details>
+    }
+}
+
+fn condition_line(condition: &LayerCondition) -> impl IntoView + use<> {
+    let detail = [condition.reason.clone(), condition.message.clone()]
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join(": ");
+    view! {
+        <li>
+            <span class="mono">{condition.kind.clone()}</span>
+            " "
+            {condition.status.clone()}
+            " "
+            <span class="dim">{detail}</span>
+        </li>
     }
 }
 

@@ -75,23 +75,26 @@ fn render_limit(
 
 fn render_access(tenant: &Tenant, connect_string: Option<String>) -> AnyView {
     let text = &messages().ensemble.tenant;
-    let row = |label: &'static str, value: String| {
-        view! {
-            <dt>{label}</dt>
-            <dd class="row">
-                <code>{value.clone()}</code>
-                <CopyButton text=value />
-            </dd>
-        }
-    };
     erased(view! {
         <dl class="kv">
-            {row(text.secret, secret_name(&tenant.name))}
+            {copyable_row(text.secret, secret_name(&tenant.name))}
             {connect_string
-                .map(|connect_string| row(messages().connect.connect_string, connect_string))}
-            {row(text.user, format!("sasl:{}", tenant.user))} <dt>{text.host}</dt>
+                .map(|connect_string| copyable_row(
+                    messages().connect.connect_string,
+                    connect_string,
+                ))} {copyable_row(text.user, format!("sasl:{}", tenant.user))} <dt>{text.host}</dt>
             <dd>{tenant.host.to_string()}</dd>
         </dl>
         <p class="soft">{text.secret_hint}</p>
     })
+}
+
+fn copyable_row(label: &'static str, value: String) -> impl IntoView {
+    view! {
+        <dt>{label}</dt>
+        <dd class="row">
+            <code>{value.clone()}</code>
+            <CopyButton text=value />
+        </dd>
+    }
 }

@@ -17,14 +17,6 @@ pub fn OperatorPlanView(plan: OperatorPlan, children: Children) -> impl IntoView
         .iter()
         .map(|write| view! { <li class="mono">{(text.operator.write)(write)}</li> })
         .collect_view();
-    let package = |label: &'static str, name: &str| {
-        (!name.is_empty()).then(|| {
-            view! {
-                <dt>{label}</dt>
-                <dd class="mono">{name.to_owned()}</dd>
-            }
-        })
-    };
     let blocked = plan.blocker.as_ref().map(|blocker| {
         let detail = (text.operator.blocker)(blocker);
         view! {
@@ -53,8 +45,8 @@ pub fn OperatorPlanView(plan: OperatorPlan, children: Children) -> impl IntoView
             <dl class="kv body">
                 <dt>{text.operator.baseline}</dt>
                 <dd class="mono">{plan.baseline.clone()}</dd>
-                {package(text.operator.from, &plan.from)}
-                {package(text.operator.to, &plan.to)}
+                {package_row(text.operator.from, &plan.from)}
+                {package_row(text.operator.to, &plan.to)}
             </dl>
             <ol class="body">{writes}</ol>
             <Overrides overrides=plan.overrides.clone() />
@@ -65,20 +57,19 @@ pub fn OperatorPlanView(plan: OperatorPlan, children: Children) -> impl IntoView
     }
 }
 
+fn package_row(label: &'static str, name: &str) -> Option<impl IntoView + use<>> {
+    (!name.is_empty()).then(|| {
+        view! {
+            <dt>{label}</dt>
+            <dd class="mono">{name.to_owned()}</dd>
+        }
+    })
+}
+
 /// The fields that the operator sets on top of its baseline. Renders nothing if there are none.
 #[component]
 fn Overrides(overrides: Vec<FieldOverride>) -> impl IntoView {
     let text = &messages().operator;
-    let row = |field: FieldOverride| {
-        view! {
-            <tr>
-                <th scope="row" class="mono">
-                    {field.path}
-                </th>
-                <td class="mono">{field.value}</td>
-            </tr>
-        }
-    };
     (!overrides.is_empty()).then(|| {
         view! {
             <div class="body stack tight">
@@ -96,10 +87,21 @@ fn Overrides(overrides: Vec<FieldOverride>) -> impl IntoView {
                                 <th scope="col">{text.value}</th>
                             </tr>
                         </thead>
-                        <tbody>{overrides.into_iter().map(row).collect_view()}</tbody>
+                        <tbody>{overrides.into_iter().map(override_row).collect_view()}</tbody>
                     </table>
                 </div>
             </div>
         }
     })
+}
+
+fn override_row(field: FieldOverride) -> impl IntoView {
+    view! {
+        <tr>
+            <th scope="row" class="mono">
+                {field.path}
+            </th>
+            <td class="mono">{field.value}</td>
+        </tr>
+    }
 }

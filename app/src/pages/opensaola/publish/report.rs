@@ -41,17 +41,6 @@ pub fn Report(check: PackageCheck) -> impl IntoView {
 #[component]
 fn ErrorTable(errors: Vec<PackageError>) -> impl IntoView {
     let text = &messages().publish;
-    let row = |error: PackageError| {
-        let file = if error.file.is_empty() { text.archive.to_owned() } else { error.file };
-        view! {
-            <tr>
-                <th scope="row" class="mono">
-                    {file}
-                </th>
-                <td>{(text.describe_error)(&error.kind)}</td>
-            </tr>
-        }
-    };
     view! {
         <div class="scroll" tabindex="0" role="group" aria-label=text.errors>
             <table class="tbl">
@@ -62,9 +51,22 @@ fn ErrorTable(errors: Vec<PackageError>) -> impl IntoView {
                         <th scope="col">{text.error_column}</th>
                     </tr>
                 </thead>
-                <tbody>{errors.into_iter().map(row).collect_view()}</tbody>
+                <tbody>{errors.into_iter().map(error_row).collect_view()}</tbody>
             </table>
         </div>
+    }
+}
+
+fn error_row(error: PackageError) -> impl IntoView {
+    let text = &messages().publish;
+    let file = if error.file.is_empty() { text.archive.to_owned() } else { error.file };
+    view! {
+        <tr>
+            <th scope="row" class="mono">
+                {file}
+            </th>
+            <td>{(text.describe_error)(&error.kind)}</td>
+        </tr>
     }
 }
 
@@ -119,14 +121,6 @@ fn Details(check: PackageCheck) -> impl IntoView {
 #[component]
 fn ReplacedPackage(replaced: PreviousPackage) -> impl IntoView {
     let text = &messages().publish;
-    let ensemble_link = |name: EnsembleName| {
-        view! {
-            <div>
-                <a href=routes::ensemble(&name)
-                    .to_string()>{format!("{}/{}", name.namespace, name.name)}</a>
-            </div>
-        }
-    };
     let detail = (text.replaces_detail)(replaced.users.len());
     let missing = (!replaced.missing_baselines.is_empty())
         .then(|| view! { <p>{(text.missing_baselines)(&replaced.missing_baselines)}</p> });
@@ -135,5 +129,14 @@ fn ReplacedPackage(replaced: PreviousPackage) -> impl IntoView {
         <p class="soft">{detail}</p>
         {missing}
         {replaced.users.into_iter().map(ensemble_link).collect_view()}
+    }
+}
+
+fn ensemble_link(name: EnsembleName) -> impl IntoView {
+    view! {
+        <div>
+            <a href=routes::ensemble(&name)
+                .to_string()>{format!("{}/{}", name.namespace, name.name)}</a>
+        </div>
     }
 }

@@ -104,12 +104,6 @@ pub fn policy_form(
 /// Sums up the rules, and shows their fields only on request or after an error.
 fn suggested_rules(state: &FormState, sections: Vec<AnyView>) -> AnyView {
     let text = &messages().onboarding;
-    let is_in_rules = |field: FieldName| {
-        matches!(
-            field,
-            FieldName::Policy(field) if !matches!(field, PolicyField::Team | PolicyField::Contact)
-        )
-    };
     let has_error = state.errors.iter().any(|error| is_in_rules(error.field));
     let (policy, _) = state.form.parse(Scope::Everything);
     let rows = restrictions(&policy)
@@ -135,6 +129,13 @@ fn suggested_rules(state: &FormState, sections: Vec<AnyView>) -> AnyView {
             </div>
         </Panel>
     })
+}
+
+fn is_in_rules(field: FieldName) -> bool {
+    matches!(
+        field,
+        FieldName::Policy(field) if !matches!(field, PolicyField::Team | PolicyField::Contact)
+    )
 }
 
 const fn title_only(title: &'static str) -> Explained {

@@ -141,18 +141,9 @@ fn people_review(team: &TeamPreview) -> AnyView {
 
 fn done(OnboardedTeam { policy: stored, passwords }: OnboardedTeam) -> AnyView {
     let text = &messages().onboarding;
-    let row = |OneTimeSecret { name, secret }: OneTimeSecret| {
-        view! {
-            <dt>{name}</dt>
-            <dd class="row">
-                <code class="secret">{secret.clone()}</code>
-                <CopyButton text=secret />
-            </dd>
-        }
-    };
     let passwords = (!passwords.is_empty()).then(|| {
         let Explained { title, detail: note } = text.passwords;
-        let rows = passwords.into_iter().map(row).collect_view();
+        let rows = passwords.into_iter().map(password_row).collect_view();
         view! {
             <Panel id="passwords" title note>
                 <dl class="body kv">{rows}</dl>
@@ -169,4 +160,14 @@ fn done(OnboardedTeam { policy: stored, passwords }: OnboardedTeam) -> AnyView {
             </a>
         </div>
     })
+}
+
+fn password_row(OneTimeSecret { name, secret }: OneTimeSecret) -> impl IntoView {
+    view! {
+        <dt>{name}</dt>
+        <dd class="row">
+            <code class="secret">{secret.clone()}</code>
+            <CopyButton text=secret />
+        </dd>
+    }
 }

@@ -200,17 +200,9 @@ fn filter_fields(form: &ZnodeForm, invalid: &InvalidField) -> AnyView {
             />
         }
     };
-    let checkbox = |name: &'static str, is_checked: bool, label: &'static str| {
-        view! {
-            <label class="check">
-                <input type="checkbox" name=name value="yes" checked=is_checked />
-                <span>{label}</span>
-            </label>
-        }
-    };
     erased(view! {
-        {checkbox("no_children", form.no_children, text.no_children)}
-        {checkbox("no_data", form.no_data, text.no_data)}
+        {filter_checkbox("no_children", form.no_children, text.no_children)}
+        {filter_checkbox("no_data", form.no_data, text.no_data)}
         {field("older_than", FieldName::OlderThan, &form.older_than, text.older_than_hint)}
         <div class="pair">
             {field(
@@ -222,6 +214,15 @@ fn filter_fields(form: &ZnodeForm, invalid: &InvalidField) -> AnyView {
             {field("keep_newest", FieldName::KeepNewest, &form.keep_newest, text.keep_newest_hint)}
         </div>
     })
+}
+
+fn filter_checkbox(name: &'static str, is_checked: bool, label: &'static str) -> impl IntoView {
+    view! {
+        <label class="check">
+            <input type="checkbox" name=name value="yes" checked=is_checked />
+            <span>{label}</span>
+        </label>
+    }
 }
 
 /// Renders the preview, or how far the run has got. `children` is the number of all children when

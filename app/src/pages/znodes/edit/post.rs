@@ -97,16 +97,12 @@ pub async fn post(
     url: routes::Href,
     fields: Option<FormData>,
 ) -> Result<Submitted<AppliedReply>, Failure> {
-    let unknown = || {
-        let text = messages().znode_change.no_reply;
-        Failure { message: text.title.into(), advice: text.detail.into(), ..Failure::default() }
-    };
     let body = fields.map_or(JsValue::NULL, JsValue::from);
     let request = Request::post(&url.to_string())
         .header("accept", "application/json")
         .body(body)
-        .map_err(|_| unknown())?;
-    let response = request.send().await.map_err(|_| unknown())?;
+        .map_err(|_| no_reply())?;
+    let response = request.send().await.map_err(|_| no_reply())?;
     match json::from_str::<ZnodeReply>(&response.text().await.unwrap_or_default()) {
         Ok(ZnodeReply::Applied(applied)) => Ok(Submitted::Started(applied)),
         Ok(ZnodeReply::Requested(id)) => Ok(Submitted::Requested(id)),
@@ -118,7 +114,12 @@ pub async fn post(
             400 => AppError::BadRequest.into(),
             401 => AppError::SignedOut.into(),
             413 => AppError::TooLarge.into(),
-            _ => unknown(),
+            _ => no_reply(),
         }),
     }
+}
+
+fn no_reply() -> Failure {
+    let text = messages().znode_change.no_reply;
+    Failure { message: text.title.into(), advice: text.detail.into(), ..Failure::default() }
 }

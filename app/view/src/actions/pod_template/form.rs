@@ -191,17 +191,14 @@ fn is_unchanged(key: PodKey, input: &str, old_value: &str) -> bool {
         return input.trim() == old_value
             || !old_value.is_empty() && key.is_equivalent(input.trim(), old_value);
     }
-    let lines = |text: &str| {
-        let mut lines: Vec<String> = text
-            .lines()
-            .map(str::trim)
-            .filter(|line| !line.is_empty())
-            .map(str::to_owned)
-            .collect();
-        lines.sort();
-        lines
-    };
-    lines(input) == lines(old_value)
+    sorted_lines(input) == sorted_lines(old_value)
+}
+
+fn sorted_lines(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> =
+        text.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect();
+    lines.sort();
+    lines
 }
 
 /// Returns whether `after` still has the key of `line`, with any value. Some owners can overwrite a

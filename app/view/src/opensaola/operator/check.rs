@@ -139,13 +139,14 @@ fn check_image_part(text: &str, is_valid: impl Fn(&str) -> bool) -> Result<(), F
 /// Returns whether `text` is a host with an optional port.
 fn is_registry(text: &str) -> bool {
     let (host, port) = text.split_once(':').map_or((text, None), |(host, port)| (host, Some(port)));
-    let is_port = |port: &str| {
-        !port.starts_with('0')
-            && port.chars().all(|c| c.is_ascii_digit())
-            && port.parse::<u16>().is_ok()
-    };
     host.split('.').all(|label| check_label(label, MAX_LABEL_LEN).is_ok())
         && port.is_none_or(is_port)
+}
+
+fn is_port(port: &str) -> bool {
+    !port.starts_with('0')
+        && port.chars().all(|c| c.is_ascii_digit())
+        && port.parse::<u16>().is_ok()
 }
 
 /// Returns whether `text` is valid between the registry and the name in an image reference.
