@@ -42,11 +42,7 @@ pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
             .chain(temporary.iter().map(Binding::from))
             .collect(),
         limit: rights.limit().map(Into::into),
-        verbs: Verb::ALL
-            .into_iter()
-            .filter(|verb| rights.may_somewhere(*verb))
-            .map(|verb| verb.into_str().to_owned())
-            .collect(),
+        verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).collect(),
     })
 }
 

@@ -113,7 +113,7 @@ fn bindings(items: &[Binding]) -> String {
     let mut table = table(&["ROLE", "SCOPE", "EXPIRES", "GROUP", "ID"]);
     for item in items {
         table.add_row([
-            item.role.clone(),
+            item.role.into_str().to_owned(),
             item.scope.clone(),
             or_dash(item.expires_at.as_ref()),
             or_dash(item.group.as_ref()),

@@ -19,6 +19,7 @@ use super::{
     table::{or_dash, table, yes_no},
     words,
 };
+use crate::words::key;
 
 const RECEIVERS: &str = "alert-receivers";
 const HOSTS: &str = "alert-hosts";
@@ -185,9 +186,9 @@ fn receivers(items: &[Receiver]) -> String {
         let read_only = yes_no(item.settings.is_none());
         table.add_row([
             &item.name,
-            &item.kind,
+            &key(item.kind),
             &scopes,
-            &item.topics.join(","),
+            &item.topics.iter().map(key).collect::<Vec<_>>().join(","),
             &host,
             &read_only,
             &or_dash(item.failure.as_ref()),
@@ -203,7 +204,7 @@ fn deliveries(items: &[Delivery]) -> String {
             item.event.as_deref().unwrap_or(if item.alerts == 0 { "test" } else { "alerts" });
         let result = item.failure.as_deref().unwrap_or("delivered");
         table.add_row([
-            words::ago(&item.at).as_str(),
+            words::ago(item.at).as_str(),
             item.receiver.as_str(),
             kind,
             item.attempts.to_string().as_str(),

@@ -11,7 +11,8 @@ use std::time::Duration;
 use clap::Subcommand;
 use menagerie_model::znodes::escape_invisible;
 use menagerie_wire::{
-    BackupMode, ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange,
+    BackupMode, ChangeSeries, ExactBackup, JobState, PastComparison, PastVersion, PastZnode,
+    RestoreRange,
 };
 use serde_json::json;
 
@@ -250,7 +251,7 @@ async fn await_backup(
     mut backup: Reply<ExactBackup>,
 ) -> Result<(), Failure> {
     let endpoint = ensemble_path(ensemble, &["exact-backups"])?;
-    while backup.body.state == "running" {
+    while backup.body.state == JobState::Running {
         progress::set(format!("Backing up: {} bytes so far", backup.body.bytes));
         tokio::time::sleep(POLL_INTERVAL).await;
         let all: Vec<Reply<ExactBackup>> =
@@ -285,15 +286,15 @@ fn backups(items: &[ExactBackup]) -> String {
     ]);
     for item in items {
         table.add_row([
-            item.at.clone(),
-            words::state(&item.state),
-            item.cause.clone(),
+            item.at.to_string(),
+            words::job_state(item.state),
+            item.cause.into_str().to_owned(),
             or_dash(item.zxid.as_ref()),
             item.znodes.to_string(),
             item.bytes.to_string(),
             yes_no(item.encrypted),
             or_dash(item.matches_digest.map(yes_no)),
-            item.ownership.clone(),
+            item.ownership.into_str().to_owned(),
             or_dash(item.error.as_deref().map(escape_invisible)),
         ]);
     }
@@ -304,8 +305,8 @@ fn ranges(items: &[RestoreRange]) -> String {
     let mut table = table(&["FROM", "UNTIL", "OPEN", "LAST ZXID", "ERROR"]);
     for item in items {
         table.add_row([
-            item.from.clone(),
-            item.until.clone(),
+            item.from.to_string(),
+            item.until.to_string(),
             yes_no(item.open),
             item.last_zxid.clone(),
             or_dash(item.error.as_deref().map(escape_invisible)),
@@ -346,7 +347,7 @@ fn history(znode: &PastZnode) -> String {
         let acl = write.after.as_ref().map(|after| escape_invisible(&after.acl.join(" ")));
         let before = describe(write.before.as_ref());
         writes.add_row([
-            write.at.clone(),
+            write.at.to_string(),
             write.zxid.clone(),
             or_dash(write.session.as_ref()),
             before,
@@ -390,8 +391,8 @@ fn series(znode: &PastZnode) -> String {
     for ChangeSeries { session, before, began_at, ended_at, changes, deletes } in &znode.series {
         let client = client_name(znode.clients.get(session));
         table.add_row([
-            began_at,
-            ended_at,
+            &began_at.to_string(),
+            &ended_at.to_string(),
             session,
             &changes.to_string(),
             &deletes.to_string(),

@@ -16,6 +16,7 @@ use super::{
     run::{fetch_all, print_lines, show, show_list},
     table::{or_dash, table},
 };
+use crate::words::key;
 
 /// More than the server accepts, so that it refuses a file that was cut off here.
 const MAX_FILE_BYTES: u64 = 40 * 1024;
@@ -123,7 +124,7 @@ fn clusters_table(clusters: &[ClusterConnection]) -> String {
     let mut table = table(&["NAME", "SOURCE", "SERVER", "NAMESPACE"]);
     for ClusterConnection { name, source, server, namespace, .. } in clusters {
         table.add_row(
-            [name, source, server, namespace]
+            [name, &key(source), server, namespace]
                 .map(|text| or_dash(Some(text).filter(|text| !text.is_empty()))),
         );
     }

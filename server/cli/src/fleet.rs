@@ -2,6 +2,7 @@
 //! as ensembles.
 
 use clap::{Args, Subcommand};
+use menagerie_model::self_service::policy::CheckResult;
 use menagerie_view::fleet::object_action::ObjectAction;
 use menagerie_wire::{ObjectChange, OtherObject};
 use serde_json::json;
@@ -12,6 +13,7 @@ use crate::{
     requests::{Schedule, submit},
     run::{fetch_all, show, show_list, split_name},
     table::{full_name, or_dash, policy_checks, table},
+    words::key,
 };
 
 /// Manage kept volumes and hidden StatefulSets.
@@ -99,7 +101,7 @@ impl ObjectArgs {
             .policy
             .iter()
             .flat_map(|policy| &policy.checks)
-            .find(|check| check.result == "refuses");
+            .find(|check| check.result == CheckResult::Refuses);
         refusal.map_or(Ok(()), |check| {
             Err(Failure::Blocked(format!(
                 "the change would be refused: {} {}",
@@ -115,7 +117,7 @@ fn format_list(items: &[OtherObject]) -> String {
         let volumes = (!item.volumes.is_empty()).then(|| item.volumes.join(", "));
         table.add_row([
             full_name(&item.cluster, &item.namespace, &item.name),
-            item.kind.clone(),
+            key(item.kind),
             or_dash(volumes),
         ]);
     }
@@ -125,9 +127,9 @@ fn format_list(items: &[OtherObject]) -> String {
 fn format_change(change: &ObjectChange) -> String {
     format!(
         "{} {}: {}{}",
-        change.deed,
+        change.deed.into_str(),
         change.objects.join(", "),
-        change.state,
+        key(change.state),
         policy_checks(change.policy.as_ref())
     )
 }

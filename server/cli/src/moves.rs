@@ -3,7 +3,10 @@
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
-use menagerie_model::moves::{MoveControl, MoveStage};
+use menagerie_model::{
+    moves::{MoveControl, MoveStage},
+    plan::GuardOutcome,
+};
 use menagerie_wire::{Move, MovePlan, NewMove, TimedCopy};
 use serde_json::json;
 
@@ -14,6 +17,7 @@ use crate::{
     requests::{Schedule, submit},
     run::{ensemble_path, fetch_all, show},
     table::connected_clients,
+    words::key,
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -112,7 +116,7 @@ async fn check(client: &ApiClient, output: Output, ends: &Ends) -> Result<(), Fa
         .post(&ensemble_path(&ends.ensemble, &["moves", "check"])?, &[], &ends.to_body(""))
         .await?;
     show(output, &plan, |plan| describe_plan(plan).join("\n"))?;
-    if plan.body.checks.iter().any(|check| check.outcome == "blocks") {
+    if plan.body.checks.iter().any(|check| check.outcome == GuardOutcome::Blocks) {
         return Err(Failure::Blocked("blocked by a check: the move would be rejected".into()));
     }
     Ok(())
@@ -124,7 +128,8 @@ async fn wait(client: &ApiClient, output: Output, source: &str) -> Result<(), Fa
     while is_working(&current.body) {
         progress::set(format!(
             "{}: this pass has read {} znodes",
-            current.body.stage, current.body.progress
+            current.body.stage.into_str(),
+            current.body.progress
         ));
         tokio::time::sleep(POLL_INTERVAL).await;
         current = client.with_retries(async || fetch(client, source).await).await?;
@@ -132,7 +137,7 @@ async fn wait(client: &ApiClient, output: Output, source: &str) -> Result<(), Fa
     show(output, &current, describe)?;
     match current.body.failure {
         Some(failure) => Err(Failure::Failed(failure.message)),
-        None if current.body.stage == MoveStage::Cancelled.into_str() => {
+        None if current.body.stage == MoveStage::Cancelled => {
             Err(Failure::Failed("the move was cancelled".into()))
         }
         None => Ok(()),
@@ -147,13 +152,12 @@ async fn fetch(client: &ApiClient, source: &str) -> Result<Reply<Move>, Failure>
 }
 
 fn is_working(current: &Move) -> bool {
-    [MoveStage::Rehearsing, MoveStage::Copying]
-        .iter()
-        .any(|stage| stage.into_str() == current.stage)
+    matches!(current.stage, MoveStage::Rehearsing | MoveStage::Copying)
 }
 
 pub(crate) fn describe_plan(plan: &MovePlan) -> Vec<String> {
-    let checks = plan.checks.iter().map(|check| format!("{}: {}", check.outcome, check.message));
+    let checks =
+        plan.checks.iter().map(|check| format!("{}: {}", key(check.outcome), check.message));
     [plan.explanation.clone()].into_iter().chain(checks).collect()
 }
 
@@ -168,7 +172,10 @@ fn describe(current: &Move) -> String {
     };
     let mut lines = vec![format!(
         "{} to {}: {}, method {}",
-        current.source, current.into, current.stage, current.method
+        current.source,
+        current.into,
+        current.stage.into_str(),
+        key(current.method)
     )];
     lines.extend(
         current.rehearsal.iter().map(|rehearsal| format!("rehearsed stop: {}", timed(rehearsal))),

@@ -1,14 +1,16 @@
 //! Formats API responses for the terminal. Missing values are shown as a dash.
 
 use comfy_table::{Table, presets::NOTHING};
-use menagerie_model::{ensemble::explanation::ClueSource, znodes::escape_invisible};
+use menagerie_model::{
+    ensemble::explanation::ClueSource, plan::PlanVerdict, znodes::escape_invisible,
+};
 use menagerie_wire::{
-    Backup, Child, ChildrenToClear, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan,
-    PolicyDecision, SessionClient, Znode, ZnodeChangeResult, ZnodeChangeRow, ZnodeHit, ZnodeQuota,
-    ZnodeUsage, ZnodesImported, language::messages,
+    Backup, Child, ChildrenToClear, Ensemble, EnsembleRow, JobState, Member, Operation,
+    OperationRow, Plan, PolicyDecision, SessionClient, Time, Znode, ZnodeChangeResult,
+    ZnodeChangeRow, ZnodeHit, ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
 };
 
-use crate::words::{self, ago, label};
+use crate::words::{self, ago, key, label};
 
 pub(super) fn table(header: &[&str]) -> Table {
     let mut table = Table::new();
@@ -57,15 +59,15 @@ pub fn ensembles(items: &[EnsembleRow]) -> String {
     table.trim_fmt()
 }
 
-pub fn ensemble_cells(row: &EnsembleRow, format_time: fn(&str) -> String) -> [String; 7] {
+pub fn ensemble_cells(row: &EnsembleRow, format_time: fn(Time) -> String) -> [String; 7] {
     [
         full_name(&row.cluster, &row.namespace, &row.name),
-        label(&row.health, messages().health.label),
+        label(row.health, messages().health.label),
         row.voters.to_string(),
         or_dash(row.survives),
         or_dash(row.version.as_ref()),
         or_dash(row.znodes),
-        format_time(&row.since),
+        format_time(row.since),
     ]
 }
 
@@ -75,7 +77,7 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member], origin: &str) -> String
         table.add_row([
             member.myid.to_string(),
             member.pod.clone(),
-            label(&member.state, messages().health.member),
+            label(member.state, messages().health.member),
             yes_no(member.votes),
             or_dash(member.zxid.as_ref()),
             or_dash(member.behind),
@@ -85,8 +87,8 @@ pub fn ensemble(ensemble: &Ensemble, members: &[Member], origin: &str) -> String
     }
     let Ensemble { cluster, namespace, name, health, serving, voters, needed, since, .. } =
         ensemble;
-    let health = label(health, messages().health.label);
-    let since = ago(since);
+    let health = label(*health, messages().health.label);
+    let since = ago(*since);
     let head = format!(
         "{cluster}/{namespace}/{name}: {health}, {serving} of {voters} voters serving, {needed} \
          needed, since {since}"
@@ -104,18 +106,17 @@ fn finding(
 ) -> String {
     let text = &messages().finding.explanation;
     let evidence = diagnosis.evidence.iter().map(|clue| {
-        let source = [ClueSource::Znode, ClueSource::Client]
-            .into_iter()
-            .find(|source| source.into_str() == clue.source);
-        let quote = clue.text.as_deref().map_or_else(
-            || (text.hidden)(source.unwrap_or(ClueSource::Log)).to_owned(),
-            escape_invisible,
-        );
+        let source = match clue.source {
+            ClueSource::Znode | ClueSource::Client => clue.source,
+            _ => ClueSource::Log,
+        };
+        let quote =
+            clue.text.as_deref().map_or_else(|| (text.hidden)(source).to_owned(), escape_invisible);
         format!(
             "{} {}, {}: {quote}",
             clue.at,
             (messages().timeline.member)(clue.member),
-            clue.source
+            clue.source.into_str()
         )
     });
     let consequences =
@@ -132,7 +133,7 @@ fn finding(
 }
 
 pub fn plan(plan: &Plan) -> String {
-    if plan.verdict == "blocked" {
+    if plan.verdict == PlanVerdict::Blocked {
         return plan_review(plan);
     }
     let values = plan
@@ -157,7 +158,7 @@ pub fn plan_review(plan: &Plan) -> String {
     let mut guards: Vec<String> = plan
         .guards
         .iter()
-        .map(|guard| format!("{:7} {} {}", guard.outcome, guard.fact, guard.note))
+        .map(|guard| format!("{:7} {} {}", key(guard.outcome), guard.fact, guard.note))
         .collect();
     if let Some(policy) = &plan.policy {
         // Refusals are among the guards, unless the policies couldn't be loaded.
@@ -166,20 +167,20 @@ pub fn plan_review(plan: &Plan) -> String {
             .iter()
             .filter(|check| plan.guards.iter().all(|guard| guard.fact != check.fact));
         guards.extend(
-            checks.map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)),
+            checks.map(|check| format!("{:7} {} {}", key(check.result), check.fact, check.note)),
         );
         guards.extend(
             policy
                 .opens_at
                 .as_ref()
-                .map(|at| format!("{:7} The earliest start is {at}.", policy.timing)),
+                .map(|at| format!("{:7} The earliest start is {at}.", key(policy.timing))),
         );
     }
     let head = format!(
         "{} {}: {}",
-        plan.action,
+        plan.action.into_str(),
         full_name(&plan.cluster, &plan.namespace, &plan.ensemble),
-        plan.verdict
+        key(plan.verdict)
     );
     format!("{head}\n\n{}\n\n{}", guards.join("\n"), steps.trim_fmt())
 }
@@ -191,13 +192,13 @@ pub(super) fn policy_checks(policy: Option<&PolicyDecision>) -> String {
     let checks = policy
         .checks
         .iter()
-        .map(|check| format!("\n{:7} {} {}", check.result, check.fact, check.note));
+        .map(|check| format!("\n{:7} {} {}", key(check.result), check.fact, check.note));
     checks
         .chain(
             policy
                 .opens_at
                 .as_ref()
-                .map(|at| format!("\n{:7} The earliest start is {at}.", policy.timing)),
+                .map(|at| format!("\n{:7} The earliest start is {at}.", key(policy.timing))),
         )
         .collect()
 }
@@ -207,8 +208,8 @@ pub fn operations(items: &[OperationRow]) -> String {
     for item in items {
         let name = full_name(&item.cluster, &item.namespace, &item.ensemble);
         let steps = format!("{}/{}", item.steps_done, item.steps);
-        let action = label(&item.action, messages().plan.action_title);
-        let state = label(&item.state, messages().operation.state);
+        let action = label(item.action, messages().plan.action_title);
+        let state = label(item.state, messages().operation.state);
         table.add_row([
             &item.id,
             &action,
@@ -216,7 +217,7 @@ pub fn operations(items: &[OperationRow]) -> String {
             &state,
             &steps,
             &item.asked_by,
-            &ago(&item.asked_at),
+            &ago(item.asked_at),
         ]);
     }
     table.trim_fmt()
@@ -228,21 +229,21 @@ pub fn operation(operation: &Operation) -> String {
         steps.add_row([
             (number + 1).to_string(),
             step.says.clone(),
-            words::state(&step.state),
-            or_dash(step.ended_at.as_deref().map(ago)),
+            words::step_state(step.state),
+            or_dash(step.ended_at.map(ago)),
         ]);
     }
     let row = &operation.row;
-    let action = label(&row.action, messages().plan.action_title);
-    let state = label(&row.state, messages().operation.state);
+    let action = label(row.action, messages().plan.action_title);
+    let state = label(row.state, messages().operation.state);
     let head = format!(
         "{} {action} {}: {state}",
         row.id,
         full_name(&row.cluster, &row.namespace, &row.ensemble)
     );
     let reason = operation.why.as_ref().map(|reason| format!("\n{reason}")).unwrap_or_default();
-    let request = operation.wish.as_deref().and_then(|key| key.parse().ok());
-    let pending = request
+    let pending = operation
+        .wish
         .map(|request| format!("\n{}", (messages().operation.control_pending)(request)))
         .unwrap_or_default();
     format!("{head}\n{}{reason}{pending}\n\n{}", operation.headline, steps.trim_fmt())
@@ -256,7 +257,7 @@ pub fn znode(znode: &Znode) -> String {
         stat.version,
         stat.data_length,
         stat.num_children,
-        ago(&stat.mtime)
+        ago(stat.mtime)
     );
     let quota = znode.quota.as_ref().map(quota).unwrap_or_default();
     match &znode.data {
@@ -310,7 +311,7 @@ pub fn change_result(change: &ZnodeChangeResult) -> String {
     let no_undo = change
         .no_undo
         .as_ref()
-        .map(|reason| format!("  can't be undone: {}", reason.replace('_', " ")))
+        .map(|reason| format!("  can't be undone: {}", reason.into_str().replace('_', " ")))
         .unwrap_or_default();
     format!(
         "{}  change {}{no_undo}{}",
@@ -340,7 +341,7 @@ pub fn deletion_plan(plan: &ZnodeChangeResult) -> String {
 /// Says in one line whether a deletion can be undone, and how many children it selects.
 pub fn deletion_summary(plan: &ZnodeChangeResult) -> String {
     let undo = plan.no_undo.as_ref().map_or("can be undone".into(), |reason| {
-        format!("can't be undone: {}", reason.replace('_', " "))
+        format!("can't be undone: {}", reason.into_str().replace('_', " "))
     });
     let path = escape_invisible(&plan.path);
     let Some(ChildrenToClear { children, znodes, bytes, skipped, partial, .. }) = &plan.to_clear
@@ -370,11 +371,11 @@ pub(super) fn counter_warning(parents: &[String]) -> String {
 pub fn changes(items: &[ZnodeChangeRow]) -> String {
     let mut table = table(&["NUMBER", "AT", "ACTOR", "ACTION", "PATH", "RESULT", "UNDONE"]);
     for item in items {
-        let action = label(&item.action, messages().audit.action);
-        let result = label(&item.result, messages().audit.result);
+        let action = label(item.action, messages().audit.action);
+        let result = label(item.result, messages().audit.result);
         table.add_row([
             &item.number.to_string(),
-            &ago(&item.at),
+            &ago(item.at),
             &item.actor,
             &action,
             &item.path,
@@ -397,15 +398,15 @@ pub fn backups(items: &[Backup]) -> String {
         "BEFORE A DROP",
     ]);
     for item in items {
-        let state = if item.state == "done" && item.complete == Some(false) {
-            "incomplete"
+        let state = if item.state == JobState::Done && item.complete == Some(false) {
+            words::incomplete()
         } else {
-            item.state.as_str()
+            words::job_state(item.state)
         };
         table.add_row([
             // `restore --at` takes this value.
-            item.at.clone(),
-            words::state(state),
+            item.at.to_string(),
+            state,
             item.znodes.to_string(),
             item.bytes.to_string(),
             or_dash(item.error.as_ref()),

@@ -3,7 +3,10 @@
 use std::time::{Duration, Instant};
 
 use clap::{Args, Subcommand};
-use menagerie_model::{EnsembleName, znodes::escape_invisible};
+use menagerie_model::{
+    EnsembleName, plan::GuardOutcome, self_service::policy::CheckResult, tenants::TenantStage,
+    znodes::escape_invisible,
+};
 use menagerie_wire::{
     ChangeSecurity, CloseZnodes, DeleteTenant, IsolationCheck, NewTenant, Plan, PolicyDecision,
     ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange, TenantQuota,
@@ -19,6 +22,7 @@ use crate::{
     run::{ensemble_path, fetch_all, show, show_list, split_name},
     table::{connected_clients, or_dash, policy_checks, table},
     wait::POLL_INTERVAL,
+    words::key,
 };
 
 const SECRET_TIMEOUT: Duration = Duration::from_secs(120);
@@ -343,9 +347,10 @@ pub(crate) fn ensure_done(change: &TenantChange) -> Result<(), Failure> {
         Some(Tenant { failure: Some(failure), .. }) => {
             Err(Failure::Unfinished(format!("{failure} The server keeps trying")))
         }
-        Some(Tenant { ensemble, stage, .. }) if stage != "ready" => {
+        Some(Tenant { ensemble, stage, .. }) if *stage != TenantStage::Ready => {
             Err(Failure::Unfinished(format!(
-                "the tenant is still {stage}. Follow it with: menagerie tenants get {ensemble}"
+                "the tenant is still {}. Follow it with: menagerie tenants get {ensemble}",
+                stage.into_str()
             )))
         }
         _ => Ok(()),
@@ -416,7 +421,7 @@ pub(crate) fn ensure_allowed(plan: &TenantChange) -> Result<(), Failure> {
 fn ensure_not_refused(policy: Option<&PolicyDecision>) -> Result<(), Failure> {
     let mut checks = policy.into_iter().flat_map(|policy| &policy.checks);
     checks
-        .find(|check| check.result == "refuses")
+        .find(|check| check.result == CheckResult::Refuses)
         .map_or(Ok(()), |check| Err(Failure::Blocked(format!("{} {}", check.fact, check.note))))
 }
 
@@ -431,7 +436,8 @@ async fn wait_for_secret(client: &ApiClient, tenant: &Tenant) -> Result<(), Fail
     loop {
         let plan: Reply<Plan> =
             client.post(&path, &[("dryRun", "true")], &retirement(tenant)).await?;
-        let Some(blocker) = plan.body.guards.into_iter().find(|guard| guard.outcome == "blocks")
+        let Some(blocker) =
+            plan.body.guards.into_iter().find(|guard| guard.outcome == GuardOutcome::Blocks)
         else {
             return Ok(());
         };
@@ -465,7 +471,7 @@ fn describe_quota(quota: &TenantQuota) -> String {
 }
 
 fn describe_check(check: &IsolationCheck) -> String {
-    format!("{}: {}", check.outcome, check.message)
+    format!("{}: {}", key(check.outcome), check.message)
 }
 
 pub(crate) fn describe_change(change: &TenantChange) -> Vec<String> {
@@ -493,7 +499,10 @@ fn describe_tenant(tenant: &Tenant) -> String {
     let mut lines = vec![
         format!(
             "{} on {}: {}, {}",
-            tenant.ensemble, tenant.shared_ensemble, tenant.stage, tenant.health
+            tenant.ensemble,
+            tenant.shared_ensemble,
+            tenant.stage.into_str(),
+            tenant.health.into_str()
         ),
         format!("connect string: {}", or_dash(tenant.connect_string.as_ref())),
         format!("Secret: {}", tenant.secret),
@@ -550,8 +559,8 @@ fn tenants_table(tenants: &[Tenant]) -> String {
         table.add_row([
             ensemble,
             shared_ensemble,
-            stage,
-            health,
+            &key(stage),
+            &key(health),
             &or_dash(used.as_ref().map(|used| used.znodes)),
             &describe_quota(quota),
         ]);

@@ -3,6 +3,7 @@
 
 use std::time::{Duration, Instant};
 
+use menagerie_model::operations::OperationState;
 use menagerie_wire::Operation;
 
 use super::{
@@ -35,12 +36,14 @@ enum WaitState {
     Failed,
 }
 
-fn wait_state(state: &str, paused_for: Duration) -> WaitState {
+fn wait_state(state: OperationState, paused_for: Duration) -> WaitState {
     match state {
-        "succeeded" => WaitState::Succeeded,
-        "paused" if paused_for >= PAUSE_GRACE => WaitState::Paused,
-        "queued" | "running" | "paused" => WaitState::Pending,
-        _ => WaitState::Failed,
+        OperationState::Succeeded => WaitState::Succeeded,
+        OperationState::Paused if paused_for >= PAUSE_GRACE => WaitState::Paused,
+        OperationState::Queued | OperationState::Running | OperationState::Paused => {
+            WaitState::Pending
+        }
+        OperationState::Failed | OperationState::Aborted => WaitState::Failed,
     }
 }
 
@@ -65,8 +68,9 @@ pub(crate) async fn wait_since(
             "{} of {} steps done: {}",
             operation.row.steps_done, operation.row.steps, operation.headline
         ));
-        let state = operation.row.state.as_str();
-        paused_since = (state == "paused").then(|| paused_since.unwrap_or_else(Instant::now));
+        let state = operation.row.state;
+        paused_since =
+            (state == OperationState::Paused).then(|| paused_since.unwrap_or_else(Instant::now));
         let paused_for = paused_since.map_or(Duration::ZERO, |since| since.elapsed());
         let detail = status_detail(
             &operation.headline,
@@ -77,7 +81,10 @@ pub(crate) async fn wait_since(
             WaitState::Succeeded => return show(output, &response, table::operation),
             WaitState::Failed => {
                 show(output, &response, table::operation).or_else(Failure::ignore_closed_output)?;
-                return Err(Failure::Failed(format!("operation {id} {state}{detail}")));
+                return Err(Failure::Failed(format!(
+                    "operation {id} {}{detail}",
+                    state.into_str()
+                )));
             }
             WaitState::Paused => {
                 show(output, &response, table::operation).or_else(Failure::ignore_closed_output)?;
@@ -93,7 +100,8 @@ pub(crate) async fn wait_since(
                     .is_some_and(|completion| start.elapsed() >= completion) =>
             {
                 return Err(Failure::Unfinished(format!(
-                    "operation {id} is still {state} after {} s",
+                    "operation {id} is still {} after {} s",
+                    state.into_str(),
                     start.elapsed().as_secs()
                 )));
             }
@@ -136,15 +144,20 @@ mod tests {
     fn wait_ends_after_pause_grace() {
         let after = |state, seconds| wait_state(state, Duration::from_secs(seconds));
         assert_eq!(
-            [after("paused", 0), after("paused", 9), after("paused", 10)],
+            [
+                after(OperationState::Paused, 0),
+                after(OperationState::Paused, 9),
+                after(OperationState::Paused, 10)
+            ],
             [WaitState::Pending, WaitState::Pending, WaitState::Paused]
         );
         assert_eq!(
-            ["queued", "running", "succeeded"].map(|state| after(state, 0)),
+            [OperationState::Queued, OperationState::Running, OperationState::Succeeded]
+                .map(|state| after(state, 0)),
             [WaitState::Pending, WaitState::Pending, WaitState::Succeeded]
         );
         assert_eq!(
-            ["failed", "aborted"].map(|state| after(state, 0)),
+            [OperationState::Failed, OperationState::Aborted].map(|state| after(state, 0)),
             [WaitState::Failed, WaitState::Failed]
         );
     }

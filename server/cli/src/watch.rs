@@ -74,7 +74,8 @@ fn format_event(output: Output, event: &Event) -> serde_json::Result<Option<Stri
         }
         // The line stays on the screen, so a relative time would become wrong.
         (Output::Table, "ensemble") => Some(
-            table::ensemble_cells(&serde_json::from_str(&event.data)?, str::to_owned).join(" "),
+            table::ensemble_cells(&serde_json::from_str(&event.data)?, |at| at.to_string())
+                .join(" "),
         ),
         (Output::Table, "gone") => {
             Some(format!("{} gone", serde_json::from_str::<EnsembleName>(&event.data)?))

@@ -6,10 +6,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use menagerie_core::clock::Clock;
 use menagerie_i18n::time::Span;
-use menagerie_model::Timestamp;
-use menagerie_wire::language::messages;
-use serde::de::DeserializeOwned;
-use time::{OffsetDateTime, format_description::well_known::Rfc3339};
+use menagerie_model::{
+    Timestamp, audit::AuditResult, operations::StepState, requests::bulk::ItemState,
+};
+use menagerie_wire::{JobState, Time, UsageState, language::messages};
+use serde::Serialize;
+use serde_json::json;
 
 static IS_ENABLED: AtomicBool = AtomicBool::new(false);
 
@@ -18,65 +20,94 @@ pub fn enable() {
     IS_ENABLED.store(true, Ordering::Relaxed);
 }
 
-fn convert(raw: &str, to_words: impl FnOnce() -> String) -> String {
-    if IS_ENABLED.load(Ordering::Relaxed) { to_words() } else { raw.to_owned() }
+fn convert(raw: String, to_words: impl FnOnce() -> String) -> String {
+    if IS_ENABLED.load(Ordering::Relaxed) { to_words() } else { raw }
 }
 
-/// Returns the message for the model's variant with this key.
-pub fn label<T: DeserializeOwned>(key: &str, message: fn(T) -> &'static str) -> String {
-    convert(key, || look_up(key, message))
+/// Returns the word that the REST API has for a variant.
+pub fn key(variant: impl Serialize) -> String {
+    json!(variant).as_str().unwrap_or_default().to_owned()
 }
 
-/// Labels the state of a step, a backup, an item of a bulk change or a team's ensemble.
-pub fn state(key: &str) -> String {
-    let text = messages();
-    convert(key, || match key {
-        "done" => look_up(key, text.audit.result),
-        "incomplete" => text.backups.incomplete.into(),
-        "reserved" => text.team.reserved.into(),
-        "kept_volumes" => text.team.kept_volumes.into(),
-        _ => look_up(key, text.bulk.state),
+/// Returns the message for a variant.
+pub fn label<T: Copy + Serialize>(variant: T, message: fn(T) -> &'static str) -> String {
+    convert(key(variant), || capitalize(message(variant)))
+}
+
+pub fn step_state(state: StepState) -> String {
+    label(state, |state| match state {
+        StepState::Waiting => (messages().bulk.state)(ItemState::Waiting),
+        StepState::Running => job_message(JobState::Running),
+        StepState::Done => job_message(JobState::Done),
+        StepState::Failed => job_message(JobState::Failed),
+        StepState::Skipped => "skipped",
     })
 }
 
-/// Formats a past RFC 3339 time as `5 min ago`.
-pub fn ago(at: &str) -> String {
-    convert(at, || format_age(at, Clock.now()))
+pub fn job_state(state: JobState) -> String {
+    label(state, job_message)
 }
 
-/// Spells out a key that has no message, as a later server may send.
-fn look_up<T: DeserializeOwned>(key: &str, message: fn(T) -> &'static str) -> String {
-    let text = serde_json::from_value(key.into())
-        .map_or_else(|_| key.replace('_', " "), |variant| message(variant).to_owned());
+/// Labels a backup that is done, but lacks something.
+pub fn incomplete() -> String {
+    convert("incomplete".into(), || messages().backups.incomplete.into())
+}
+
+pub fn usage_state(state: UsageState) -> String {
+    convert(key(state), || match state {
+        UsageState::Exists => "Exists".into(),
+        UsageState::Reserved => messages().team.reserved.into(),
+        UsageState::KeptVolumes => messages().team.kept_volumes.into(),
+    })
+}
+
+/// Formats a past time as `5 min ago`.
+pub fn ago(at: Time) -> String {
+    convert(at.to_string(), || format_age(at.into(), Clock.now()))
+}
+
+fn job_message(state: JobState) -> &'static str {
+    let text = messages();
+    match state {
+        JobState::Running => (text.bulk.state)(ItemState::Running),
+        JobState::Done => (text.audit.result)(AuditResult::Done),
+        JobState::Failed => (text.bulk.state)(ItemState::Failed),
+    }
+}
+
+fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
-fn format_age(at: &str, now: Timestamp) -> String {
-    OffsetDateTime::parse(at, &Rfc3339)
-        .map_or_else(|_| at.to_owned(), |at| (messages().time.ago)(Span::between(at.into(), now)))
+fn format_age(at: Timestamp, now: Timestamp) -> String {
+    (messages().time.ago)(Span::between(at, now))
 }
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::ensemble::health::Health;
+
     use super::*;
 
     #[test]
-    fn key_gets_its_label_or_is_spelled_out() {
-        for (key, expected) in [("serves", "Healthy"), ("added_later", "Added later"), ("", "")] {
-            assert_eq!(look_up(key, messages().health.label), expected);
+    fn key_is_the_released_word() {
+        assert_eq!(key(Health::Healthy), "serves");
+        assert_eq!(key(UsageState::KeptVolumes), "kept_volumes");
+    }
+
+    #[test]
+    fn label_begins_with_a_capital() {
+        for (text, expected) in [("skipped", "Skipped"), ("Healthy", "Healthy"), ("", "")] {
+            assert_eq!(capitalize(text), expected);
         }
     }
 
     #[test]
-    fn age_tolerates_clock_skew_and_other_text() {
+    fn age_tolerates_clock_skew() {
         let now = Timestamp::from_ms(310_000);
-        for (at, expected) in [
-            ("1970-01-01T00:00:00Z", "5 min ago"),
-            ("1970-01-01T00:06:00Z", "now"),
-            ("never", "never"),
-        ] {
-            assert_eq!(format_age(at, now), expected);
+        for (at_ms, expected) in [(0, "5 min ago"), (360_000, "now")] {
+            assert_eq!(format_age(Timestamp::from_ms(at_ms), now), expected);
         }
     }
 }

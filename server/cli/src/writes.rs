@@ -45,7 +45,7 @@ impl ShowWrites {
                 "reading the logs: {} writes until {read_until}",
                 thousands(reply.body.total.writes)
             ));
-            (from, to) = (reply.body.from, reply.body.to);
+            (from, to) = (reply.body.from.to_string(), reply.body.to.to_string());
         }
     }
 }

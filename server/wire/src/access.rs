@@ -4,9 +4,11 @@ pub(crate) mod credential;
 pub(crate) mod group_rule;
 pub(crate) mod user;
 
-use menagerie_model::{access, access::TokenRow};
+use menagerie_model::access::{self, Role, TokenRow, Verb};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::Time;
 
 /// A role within a scope.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -26,14 +28,15 @@ pub struct Binding {
     #[schema(nullable = false)]
     pub group: Option<String>,
     /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
-    pub role: String,
+    #[schema(value_type = String)]
+    pub role: Role,
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     #[schema(example = "alpha/orders")]
     pub scope: String,
     /// When the role expires. Absent if it is permanent.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    pub expires_at: Option<String>,
+    #[schema(value_type = Option<String>, nullable = false, format = DateTime)]
+    pub expires_at: Option<Time>,
 }
 
 impl From<&access::Binding> for Binding {
@@ -41,7 +44,7 @@ impl From<&access::Binding> for Binding {
         Self {
             id: None,
             group: None,
-            role: binding.role.into_str().into(),
+            role: binding.role,
             scope: binding.scope.to_string(),
             expires_at: None,
         }
@@ -50,7 +53,7 @@ impl From<&access::Binding> for Binding {
 
 impl From<&access::TemporaryBinding> for Binding {
     fn from(temporary: &access::TemporaryBinding) -> Self {
-        Self { expires_at: Some(temporary.expires_at.rfc3339()), ..(&temporary.binding).into() }
+        Self { expires_at: Some(temporary.expires_at.into()), ..(&temporary.binding).into() }
     }
 }
 
@@ -60,7 +63,7 @@ impl From<access::BindingRow> for Binding {
         Self {
             id,
             group: row.group,
-            expires_at: row.expires_at.map(|at| at.rfc3339()),
+            expires_at: row.expires_at.map(Time::from),
             ..(&row.binding).into()
         }
     }
@@ -93,8 +96,8 @@ pub struct Me {
     /// The role and scope that the token is limited to.
     pub limit: Option<Binding>,
     /// The verbs granted in at least one scope.
-    #[schema(example = json!(["view", "znode_read"]))]
-    pub verbs: Vec<String>,
+    #[schema(value_type = Vec<String>, example = json!(["view", "znode_read"]))]
+    pub verbs: Vec<Verb>,
 }
 
 /// An API token, without its secret.
@@ -121,19 +124,19 @@ pub struct Token {
     /// The name of the account that owns the token.
     pub account: String,
     pub limit: Binding,
-    #[schema(format = DateTime)]
-    pub created_at: String,
-    #[schema(format = DateTime)]
-    pub expires_at: String,
-    #[schema(format = DateTime)]
-    pub revoked_at: Option<String>,
-    #[schema(format = DateTime)]
-    pub last_used_at: Option<String>,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub expires_at: Time,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub revoked_at: Option<Time>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub last_used_at: Option<Time>,
     /// When the token loses the roles that its owner has from groups, unless the owner signs in
     /// again. Absent if it needs none of them.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime, nullable = false)]
-    pub group_roles_end_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, nullable = false)]
+    pub group_roles_end_at: Option<Time>,
 }
 
 impl From<TokenRow> for Token {
@@ -144,11 +147,11 @@ impl From<TokenRow> for Token {
             hint: row.hint,
             account: row.account_name,
             limit: (&row.limit).into(),
-            created_at: row.created_at.rfc3339(),
-            expires_at: row.expires_at.rfc3339(),
-            revoked_at: row.revoked_at.map(|at| at.rfc3339()),
-            last_used_at: row.last_used_at.map(|at| at.rfc3339()),
-            group_roles_end_at: row.group_roles_end_at.map(|at| at.rfc3339()),
+            created_at: row.created_at.into(),
+            expires_at: row.expires_at.into(),
+            revoked_at: row.revoked_at.map(Time::from),
+            last_used_at: row.last_used_at.map(Time::from),
+            group_roles_end_at: row.group_roles_end_at.map(Time::from),
         }
     }
 }

@@ -2,7 +2,11 @@
 
 pub(crate) mod receiver;
 
-use menagerie_model::{Timestamp, alerts, ensemble::gauge::Unit};
+use menagerie_model::{
+    Timestamp,
+    alerts::{self, Rule, Severity},
+    ensemble::gauge::Unit,
+};
 use menagerie_routes::Runbook;
 use menagerie_view::alerts::{
     forms::{MuteForm, ThresholdForm},
@@ -11,7 +15,7 @@ use menagerie_view::alerts::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Diagnosis, language::messages};
+use crate::{Diagnosis, Time, language::messages};
 
 /// One firing of an alert rule.
 #[derive(Serialize, ToSchema)]
@@ -39,13 +43,15 @@ pub struct Alert {
     /// itself.
     pub scope: String,
     /// The `rule` value from `listAlertRules`.
-    pub rule: &'static str,
+    #[schema(value_type = String)]
+    pub rule: Rule,
     /// `critical` or `warning`.
-    pub severity: &'static str,
-    #[schema(format = DateTime)]
-    pub since: String,
-    #[schema(format = DateTime)]
-    pub resolved_at: Option<String>,
+    #[schema(value_type = String)]
+    pub severity: Severity,
+    #[schema(value_type = String, format = DateTime)]
+    pub since: Time,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub resolved_at: Option<Time>,
     /// Why the alert fired; empty if the rule is self-explanatory.
     pub fact: String,
     pub advice: String,
@@ -54,8 +60,8 @@ pub struct Alert {
     /// Null unless the alert is about a finding that still lasts.
     pub diagnosis: Option<Diagnosis>,
     pub acknowledged_by: Option<String>,
-    #[schema(format = DateTime)]
-    pub muted_until: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub muted_until: Option<Time>,
     /// The receivers that have confirmed delivery, while the alert is firing.
     pub sent_to: Vec<String>,
 }
@@ -74,14 +80,14 @@ impl Alert {
             runbook: Runbook::for_alert(&alert).href().to_string(),
             id: alert.id,
             scope: alert.scope.to_string(),
-            rule: alert.rule.key(),
-            severity: alert.rule.severity().into_str(),
-            since: alert.since.rfc3339(),
-            resolved_at: alert.resolved_at.map(Timestamp::rfc3339),
+            rule: alert.rule,
+            severity: alert.rule.severity(),
+            since: alert.since.into(),
+            resolved_at: alert.resolved_at.map(Time::from),
             fact,
             advice,
             acknowledged_by: alert.acknowledged_by,
-            muted_until: muted_until.map(Timestamp::rfc3339),
+            muted_until: muted_until.map(Time::from),
             sent_to: alert
                 .notified
                 .into_iter()
@@ -107,24 +113,18 @@ pub struct Mute {
     pub id: String,
     pub scope: String,
     /// The muted rule; null for all rules.
-    pub rule: Option<&'static str>,
+    #[schema(value_type = Option<String>)]
+    pub rule: Option<Rule>,
     pub reason: String,
     pub by: String,
-    #[schema(format = DateTime)]
-    pub until: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub until: Time,
 }
 
 impl From<MuteRow> for Mute {
     fn from(row: MuteRow) -> Self {
         let alerts::Mute { id, scope, rule, reason, by, until } = row.mute;
-        Self {
-            id,
-            scope: scope.to_string(),
-            rule: rule.map(alerts::Rule::key),
-            reason,
-            by,
-            until: until.rfc3339(),
-        }
+        Self { id, scope: scope.to_string(), rule, reason, by, until: until.into() }
     }
 }
 
@@ -165,8 +165,10 @@ impl From<NewMute> for MuteForm {
 )]
 pub struct AlertRule {
     /// The rule's stable identifier.
-    pub rule: &'static str,
-    pub severity: &'static str,
+    #[schema(value_type = String)]
+    pub rule: Rule,
+    #[schema(value_type = String)]
+    pub severity: Severity,
     /// The unit of `limit` and `value`: `count`, `percent`, `milliseconds`, `seconds` or `days`.
     /// Rules in `days` fire below the limit.
     pub unit: Option<&'static str>,
@@ -190,8 +192,8 @@ impl From<RuleRow> for AlertRule {
             Unit::Days => "days",
         });
         Self {
-            rule: rule.key(),
-            severity: rule.severity().into_str(),
+            rule,
+            severity: rule.severity(),
             unit,
             limit: effective.limit,
             seconds: effective.for_s,
@@ -220,7 +222,8 @@ pub struct Threshold {
     pub id: String,
     pub scope: String,
     pub labels: String,
-    pub rule: &'static str,
+    #[schema(value_type = String)]
+    pub rule: Rule,
     pub limit: Option<u32>,
     pub seconds: u32,
     pub off: bool,
@@ -234,7 +237,7 @@ impl From<ThresholdRow> for Threshold {
             id,
             scope: scope.to_string(),
             labels: labels.into(),
-            rule: rule.key(),
+            rule,
             limit: settings.limit,
             seconds: settings.for_s,
             off: settings.is_off,

@@ -1,8 +1,10 @@
 //! Audit events and the result of verifying their chain.
 
-use menagerie_model::audit::ChainStatus;
+use menagerie_model::audit::{AuditAction, AuditResult, ChainStatus};
 use serde::Serialize;
 use utoipa::ToSchema;
+
+use crate::Time;
 
 /// An audit log entry: the actor, action, target, time, origin and result.
 #[derive(Serialize, ToSchema)]
@@ -30,19 +32,20 @@ use utoipa::ToSchema;
 pub struct AuditEvent {
     /// The position in the hash chain.
     pub number: i64,
-    #[schema(format = DateTime)]
-    pub at: String,
-    #[schema(format = DateTime)]
-    pub ended_at: Option<String>,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ended_at: Option<Time>,
     pub actor: String,
     /// The name and hint of the API token that was used.
     pub token: Option<String>,
-    #[schema(example = "restart")]
-    pub action: &'static str,
+    #[schema(value_type = String, example = "restart")]
+    pub action: AuditAction,
     /// `cluster/namespace/name`.
     pub ensemble: Option<String>,
     /// `started`, `done`, `refused` or `failed`.
-    pub result: &'static str,
+    #[schema(value_type = String)]
+    pub result: AuditResult,
     pub reason: Option<String>,
     /// The error kind, if the action was refused or failed.
     pub refusal: Option<String>,
@@ -104,13 +107,13 @@ impl From<menagerie_model::audit::AuditEvent> for AuditEvent {
     fn from(event: menagerie_model::audit::AuditEvent) -> Self {
         Self {
             number: event.number,
-            at: event.at.rfc3339(),
-            ended_at: event.ended_at.map(|at| at.rfc3339()),
+            at: event.at.into(),
+            ended_at: event.ended_at.map(Time::from),
             actor: event.actor,
             token: event.token,
-            action: event.action.into_str(),
+            action: event.action,
             ensemble: event.ensemble.map(|name| name.to_string()),
-            result: event.result.into_str(),
+            result: event.result,
             reason: event.reason,
             refusal: event.refusal,
             origin: event.origin,

@@ -6,10 +6,31 @@ pub(crate) mod rehearsal;
 pub(crate) mod schedule;
 pub(crate) mod stored;
 
-use menagerie_model::backups;
+use menagerie_model::backups::{self, BackupState};
 use menagerie_view::backups::page::RestoreForm;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::Time;
+
+/// The state of a backup, a restore or a scan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum JobState {
+    Running,
+    Done,
+    Failed,
+}
+
+impl From<&BackupState> for JobState {
+    fn from(state: &BackupState) -> Self {
+        match state {
+            BackupState::Running => Self::Running,
+            BackupState::Done => Self::Done,
+            BackupState::Failed { .. } => Self::Failed,
+        }
+    }
+}
 
 /// A copy of an ensemble's znodes.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -29,10 +50,11 @@ use utoipa::ToSchema;
 )]
 pub struct Backup {
     /// The start time, which identifies the backup for download.
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// `running`, `done` or `failed`.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: JobState,
     /// Whether the backup finished without denied branches or hidden digests.
     #[schema(required = true, nullable = false)]
     pub complete: Option<bool>,
@@ -58,8 +80,8 @@ impl From<backups::Backup> for Backup {
             at, state, znodes, bytes, denied, hidden_digests, precedes_drop, ..
         } = backup;
         Self {
-            at: at.rfc3339(),
-            state: state.into_str().into(),
+            at: at.into(),
+            state: JobState::from(&state),
             complete: Some(complete),
             znodes,
             bytes,
@@ -128,15 +150,16 @@ impl From<NewRestore> for RestoreForm {
 pub struct Restore {
     /// The restore's number in the audit log.
     pub number: i64,
-    #[schema(format = DateTime)]
-    pub backup_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub backup_at: Time,
     pub into: String,
     pub actor: String,
     /// When it last made progress, or ended.
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// `running`, `done` or `failed`.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: JobState,
     /// Znodes that were created.
     pub written: u64,
     /// Znodes whose data matched the backup when read back.
@@ -194,9 +217,9 @@ impl From<backups::Restore> for Restore {
             has_ledgers,
             ..
         } = restore;
-        let backup_at = backup_at.rfc3339();
+        let backup_at = backup_at.into();
         let into = into.to_string();
-        let at = at.rfc3339();
+        let at = at.into();
         let error = state.failure_reason().map(str::to_owned);
         Self {
             number,
@@ -204,7 +227,7 @@ impl From<backups::Restore> for Restore {
             into,
             actor,
             at,
-            state: state.into_str().into(),
+            state: JobState::from(&state),
             written,
             same,
             different,

@@ -3,11 +3,16 @@
 pub(crate) mod connection;
 
 use menagerie_model::{
-    actions::create::ClusterOffer, clusters::ClusterState, kubernetes::no_access::NoAccess,
+    actions::create::{ClusterOffer, platform::MissingPrerequisite},
+    clusters::ClusterState,
+    ensemble::driver::DriverKind,
+    kubernetes::no_access::NoAccess,
 };
 use menagerie_view::actions::create::CreateOffer;
 use serde::Serialize;
 use utoipa::ToSchema;
+
+use crate::Time;
 
 /// A Kubernetes cluster.
 #[derive(Serialize, ToSchema)]
@@ -26,8 +31,8 @@ pub struct Cluster {
     /// Whether the initial sync has completed.
     pub ready: bool,
     /// When the API server became unreachable; null if it is reachable.
-    #[schema(format = DateTime)]
-    pub silent_since: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub silent_since: Option<Time>,
     /// Why Menagerie has no access: `credentials_refused`, `file_unreadable`, `access_unusable` or
     /// `sign_in_program`; null if no cause is known.
     pub no_access: Option<&'static str>,
@@ -37,7 +42,7 @@ pub struct Cluster {
 
 impl From<ClusterState> for Cluster {
     fn from(state: ClusterState) -> Self {
-        let silent_since = state.unreachable_since.map(|at| at.rfc3339());
+        let silent_since = state.unreachable_since.map(Time::from);
         let no_access = state.no_access.as_ref().map(NoAccess::key);
         Self {
             name: state.name,
@@ -90,11 +95,13 @@ pub struct OfferedCluster {
     /// StorageClasses, the default one first.
     pub storage_classes: Vec<String>,
     /// The drivers available for a new ensemble.
-    pub drivers: Vec<&'static str>,
+    #[schema(value_type = Vec<String>)]
+    pub drivers: Vec<DriverKind>,
     /// The first missing prerequisite of the OpenSaola driver: `platform` (OpenSaola itself),
     /// `package` (an enabled ZooKeeper package) or `operator` (a ready `MiddlewareOperator` from
     /// that package); null if none is missing.
-    pub open_saola_lacks: Option<&'static str>,
+    #[schema(value_type = Option<String>)]
+    pub open_saola_lacks: Option<MissingPrerequisite>,
 }
 
 impl From<CreateOffer> for Offer {
@@ -109,14 +116,12 @@ impl From<CreateOffer> for Offer {
 impl From<ClusterOffer> for OfferedCluster {
     fn from(offer: ClusterOffer) -> Self {
         let storage_classes = offer.storage_classes.into_iter().map(|class| class.name).collect();
-        let drivers = offer.drivers.into_iter().map(<&str>::from).collect();
-        let missing = offer.package.err().map(<&str>::from);
         Self {
             name: offer.name,
             namespaces: offer.namespaces,
             storage_classes,
-            drivers,
-            open_saola_lacks: missing,
+            drivers: offer.drivers,
+            open_saola_lacks: offer.package.err(),
         }
     }
 }

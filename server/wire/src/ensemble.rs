@@ -8,7 +8,13 @@ pub(crate) mod manifest;
 pub(crate) mod member;
 pub(crate) mod writes;
 
-use menagerie_model::{EnsembleName, Timestamp, actions::remedy};
+use menagerie_model::{
+    EnsembleName, Timestamp,
+    actions::{ActionKind, remedy},
+    ensemble::{
+        deployer::DeployerKind, driver::DriverKind, health::Health, maintenance::Maintenance,
+    },
+};
 use menagerie_routes::Runbook;
 use menagerie_view::{
     ensemble::page::{self, EnsembleSummary},
@@ -17,7 +23,7 @@ use menagerie_view::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Diagnosis, language::messages};
+use crate::{Diagnosis, Time, language::messages};
 
 /// A summary of an ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -48,15 +54,16 @@ pub struct EnsembleRow {
     #[schema(example = "zk-orders")]
     pub name: String,
     /// `no_quorum`, `at_risk`, `degraded`, `unknown`, `serves` or `stopped`.
-    #[schema(example = "serves")]
-    pub health: String,
+    #[schema(value_type = String, example = "serves")]
+    pub health: Health,
     /// When the health last changed, as observed by this replica.
-    #[schema(format = DateTime)]
-    pub since: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub since: Time,
     /// The maintenance that explains the current health: `creating`, `starting`, `stopping`,
     /// `deleting`, `restarting`, `upgrading`, `scaling`, `repairing` or `changing`. Null if none
     /// explains it, or if the maintenance has failed.
-    pub underway: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub underway: Option<Maintenance>,
     /// The number of voting members.
     #[schema(example = 3)]
     pub voters: u16,
@@ -67,8 +74,8 @@ pub struct EnsembleRow {
     pub survives: Option<u16>,
     /// How the ensemble is managed: `open_saola`, `pravega`, `stackable`, `stateful_set`, or
     /// `foreign` for an owner that Menagerie does not control.
-    #[schema(example = "stateful_set")]
-    pub driver: String,
+    #[schema(value_type = String, example = "stateful_set")]
+    pub driver: DriverKind,
     /// The ZooKeeper version.
     #[schema(example = "3.9.4")]
     pub version: Option<String>,
@@ -85,13 +92,13 @@ impl From<FleetRow> for EnsembleRow {
             cluster,
             namespace,
             name,
-            health: row.health.into_str().into(),
-            since: row.since.rfc3339(),
-            underway: row.maintenance.map(<&str>::from).map(String::from),
+            health: row.health,
+            since: row.since.into(),
+            underway: row.maintenance,
             voters: row.quorum_bar.voters.len() as u16,
             needed: row.quorum_bar.needed,
             survives: row.survives,
-            driver: row.driver.into_str().into(),
+            driver: row.driver,
             version: row.version,
             znodes: row.znodes,
             clients: row.clients,
@@ -146,11 +153,13 @@ pub struct Ensemble {
     pub cluster: String,
     pub namespace: String,
     pub name: String,
-    pub health: String,
-    #[schema(format = DateTime)]
-    pub since: String,
+    #[schema(value_type = String)]
+    pub health: Health,
+    #[schema(value_type = String, format = DateTime)]
+    pub since: Time,
     /// The maintenance that explains the current health, as in `listEnsembles`.
-    pub underway: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub underway: Option<Maintenance>,
     /// The number of voting members.
     pub voters: u16,
     /// The number of serving voters.
@@ -160,7 +169,8 @@ pub struct Ensemble {
     pub survives: Option<u16>,
     /// The leader's pod.
     pub leader: Option<String>,
-    pub driver: String,
+    #[schema(value_type = String)]
+    pub driver: DriverKind,
     pub version: Option<String>,
     pub image: Option<String>,
     /// `host:port` for clients inside the cluster.
@@ -198,15 +208,15 @@ impl From<EnsembleSummary> for Ensemble {
             cluster: status.name.cluster,
             namespace: status.name.namespace,
             name: status.name.name,
-            health: status.health.into_str().into(),
-            since: status.since.rfc3339(),
-            underway: status.maintenance.map(<&str>::from).map(String::from),
+            health: status.health,
+            since: status.since.into(),
+            underway: status.maintenance,
             voters: status.quorum.voters,
             serving: status.quorum.serving,
             needed: status.quorum.needed(),
             survives,
             leader,
-            driver: status.driver.into_str().into(),
+            driver: status.driver,
             version: status.version,
             image: status.image,
             client_endpoint: status.client_endpoint,
@@ -284,7 +294,8 @@ impl From<menagerie_model::ensemble::driver::Layer> for Layer {
 pub struct Deployer {
     /// `helm_release`, `helm_chart` (no release is known), `argo_application`, `flux_helm_release`
     /// or `flux_kustomization`.
-    pub kind: String,
+    #[schema(value_type = String)]
+    pub kind: DeployerKind,
     /// `null` for a chart, and for an Application in Argo CD's own namespace.
     pub namespace: Option<String>,
     pub name: String,
@@ -293,7 +304,7 @@ pub struct Deployer {
 impl From<&menagerie_model::ensemble::deployer::Deployer> for Deployer {
     fn from(deployer: &menagerie_model::ensemble::deployer::Deployer) -> Self {
         Self {
-            kind: deployer.kind.into_str().into(),
+            kind: deployer.kind,
             namespace: deployer.namespace.clone(),
             name: deployer.name.clone(),
         }
@@ -321,7 +332,8 @@ pub struct Finding {
     #[serde(default)]
     pub runbook: String,
     /// The severity, as a `health` value.
-    pub severity: String,
+    #[schema(value_type = String)]
+    pub severity: Health,
     #[serde(default)]
     pub diagnosis: Diagnosis,
 }
@@ -339,7 +351,7 @@ impl Finding {
             advice: text.advice_text(finding, &diagnosis.remedies),
             runbook: Runbook::for_finding(finding).href().to_string(),
             diagnosis: Diagnosis::new(finding, diagnosis, now),
-            severity: finding.severity().into_str().into(),
+            severity: finding.severity(),
         }
     }
 }
@@ -350,7 +362,8 @@ impl Finding {
 #[schema(example = json!({"action": "scale", "blockedBy": null}))]
 pub struct Ability {
     /// The action, such as `scale` or `restart`.
-    pub action: String,
+    #[schema(value_type = String)]
+    pub action: ActionKind,
     /// The first reason why the action is blocked; null if it can be planned.
     pub blocked_by: Option<String>,
 }
@@ -358,7 +371,7 @@ pub struct Ability {
 impl From<page::ActionAvailability> for Ability {
     fn from(availability: page::ActionAvailability) -> Self {
         Self {
-            action: availability.action.into_str().into(),
+            action: availability.action,
             blocked_by: availability.blocked_by.map(|fact| (messages().plan.guard)(&fact)),
         }
     }
@@ -388,13 +401,13 @@ pub struct KubeEvent {
     pub object: String,
     pub count: u32,
     /// The time of the last occurrence.
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
 }
 
 impl From<menagerie_model::ensemble::status::KubeEvent> for KubeEvent {
     fn from(event: menagerie_model::ensemble::status::KubeEvent) -> Self {
-        let at = event.at.rfc3339();
+        let at = event.at.into();
         Self {
             warning: event.warning,
             reason: event.reason,
@@ -437,8 +450,8 @@ pub struct SpareVolume {
     /// The smallest ensemble size that includes that pod; null if no size does.
     pub members: Option<u16>,
     /// When the claim was created.
-    #[schema(format = DateTime)]
-    pub made: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub made: Option<Time>,
     /// Whether the volume predates the StatefulSet, and so was left by an earlier one of the same
     /// name.
     pub of_earlier: bool,
@@ -459,7 +472,7 @@ impl SpareVolume {
             storage_class: volume.storage_class,
             pod: spare.pod.clone(),
             members: spare.members,
-            made: spare.created_at.map(Timestamp::rfc3339),
+            made: spare.created_at.map(Time::from),
             of_earlier: spare.is_inherited,
             used_again: (messages().ensemble.spare_volumes.reuse_text)(spare, scaling_method),
         }

@@ -4,7 +4,10 @@
 //! [`Page`], and errors a [`Problem`]. This crate must not depend on the services or on an HTTP
 //! framework.
 //!
-//! Field names are camelCase, times are RFC 3339 in UTC, and enum values are the model's keys.
+//! Field names are camelCase. In a response, a time is a [`Time`], and a closed set is an enum: the
+//! model's, unless that carries data. The OpenAPI document describes both as strings, because a
+//! generated client would break on a value that a later release adds. Requests keep their text, so
+//! that the service can name the field that is wrong.
 //!
 //! The command must work with older servers, so a field that is added to a released type needs
 //! care:
@@ -20,6 +23,7 @@ mod alerts;
 mod audit;
 mod backups;
 mod clusters;
+mod date_time;
 pub mod declared;
 mod ensemble;
 mod fleet;
@@ -42,7 +46,9 @@ pub use access::user::{
     Account, Email, NewAccount, NewBinding, NewPassword, NewRoleRequest, Session,
 };
 pub use access::{Binding, Me, NewToken, Secret, Token};
-pub use actions::plan::{GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision};
+pub use actions::plan::{
+    GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision, PolicyTiming,
+};
 pub use actions::pod_template::{PodField, PodTemplate};
 pub use actions::security::{ChangeSecurity, Password, Security};
 pub use actions::settings::{Setting, Settings};
@@ -59,48 +65,52 @@ pub use backups::exact::{
     Recover, RestoreRange, RestoreTo,
 };
 pub use backups::mode::{BackupMode, BackupModeStatus};
-pub use backups::rehearsal::{Rehearsal, RehearsalSchedule, Rehearse, SetRehearsalSchedule};
+pub use backups::rehearsal::{
+    Rehearsal, RehearsalSchedule, RehearsalState, Rehearse, SetRehearsalSchedule,
+};
 pub use backups::schedule::{BackupSchedule, BackupScheduleStatus};
 pub use backups::stored::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, StoreScan};
-pub use backups::{Backup, NewRestore, Restore};
-pub use clusters::connection::{ClusterConnection, SaveClusterConnection};
+pub use backups::{Backup, JobState, NewRestore, Restore};
+pub use clusters::connection::{ClusterConnection, ConfigSource, SaveClusterConnection};
 pub use clusters::{Cluster, Offer, OfferedCluster};
+pub use date_time::Time;
 pub use ensemble::client::{Client, SessionClient};
 pub use ensemble::client_load::{ClientFigures, ClientLoad};
 pub use ensemble::diagnosis::{Clue, Diagnosis, Remedy, report_text};
 pub use ensemble::log::{LogEntry, Logs};
 pub use ensemble::manifest::Manifest;
-pub use ensemble::member::{Member, variant_name};
+pub use ensemble::member::Member;
 pub use ensemble::writes::{WriteCount, Writes};
 pub use ensemble::{
     Ability, Deployer, Ensemble, EnsembleRow, Finding, KubeEvent, Layer, SpareVolume,
 };
 pub use fleet::finding::{FindingKind, FoundIn};
-pub use fleet::object::{ObjectChange, OtherObject};
-pub use moves::{ConnectedClients, Move, MoveCheck, MovePlan, NewMove, TimedCopy};
+pub use fleet::object::{ObjectChange, OtherObject, OtherObjectKind};
+pub use moves::{ConnectedClients, Move, MoveCheck, MoveMethod, MovePlan, NewMove, TimedCopy};
 pub use opensaola::{
-    ChangePackage, ConfirmPackage, FieldOverride, NewOperator, OperatorChange, Package,
-    PackageChange, PackageCheck, PackageError, PackageUpdate, PackageUser, PackageWrite,
-    PlatformAction, PlatformOperator, ReplacedPackage,
+    ChangePackage, ChangeState, ConfirmPackage, FieldOverride, NewOperator, OperatorChange,
+    Package, PackageChange, PackageChangeKind, PackageCheck, PackageError, PackageUpdate,
+    PackageUser, PackageWrite, PlatformAction, PlatformOperator, ReplacedPackage,
 };
 pub use operations::{Evidence, Operation, OperationRow, Step};
 pub use page::Page;
 pub use problem::Problem;
 pub use requests::direct_change::{DirectChange, DirectPreview, RequestedWrite};
 pub use requests::{
-    ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview, RequestState,
+    ChangeRequest, RecordedDecision, RequestCause, RequestDecision, RequestPreview,
 };
 pub use self_service::onboarding::{NewTeam, OnboardedTeam, TeamPreview};
 pub use self_service::policy::{
     Policy, PolicyCeilings, PolicyDifference, PolicyPods, PolicyPreview, SavePolicy, StoredPolicy,
 };
-pub use self_service::team::{EnsembleUsage, ResourceUsage, TeamUsage};
+pub use self_service::team::{EnsembleUsage, ResourceUsage, TeamUsage, UsageState};
 pub use stream::StreamEvent;
 pub use tenants::{
-    CloseZnodes, DeleteTenant, IsolationCheck, NewTenant, ResizeTenant, SharedEnsemble, Sharing,
-    SharingTerms, Tenant, TenantChange, TenantQuota, TenantUsage, ZnodesClosed,
+    CloseZnodes, DeleteTenant, IsolationCheck, IsolationOutcome, NewTenant, ResizeTenant,
+    SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange, TenantQuota, TenantUsage,
+    ZnodesClosed,
 };
-pub use timeline::{Series, SeriesLine, Timeline, TimelineEntry};
+pub use timeline::{EntryKind, Series, SeriesLine, Timeline, TimelineEntry};
 pub use znodes::change::{
     ChildrenCleared, ChildrenToClear, Subtree, ZnodeChangeResult, ZnodeChangeRow,
 };

@@ -1,12 +1,14 @@
 //! Moves of an ensemble's znodes into another.
 
-use menagerie_model::{moves as model, plan::GuardOutcome};
-use menagerie_view::ensemble::client::Connected;
-use menagerie_view::moves as view;
+use menagerie_model::{
+    moves::{self as model, MoveStage},
+    plan::GuardOutcome,
+};
+use menagerie_view::{ensemble::client::Connected, moves as view};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{RequestCause, language::messages};
+use crate::{RequestCause, Time, language::messages};
 
 /// A move to begin or to check.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -29,10 +31,28 @@ pub struct NewMove {
 #[schema(example = json!({"method": "exact", "explanation": "The copy is exact.", "checks": []}))]
 pub struct MovePlan {
     /// `exact` or `counters`.
-    pub method: String,
+    #[schema(value_type = String)]
+    pub method: MoveMethod,
     /// Why, and what that keeps.
     pub explanation: String,
     pub checks: Vec<MoveCheck>,
+}
+
+/// How a move copies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MoveMethod {
+    Exact,
+    Counters,
+}
+
+impl From<model::MoveMethod> for MoveMethod {
+    fn from(method: model::MoveMethod) -> Self {
+        match method {
+            model::MoveMethod::Exact => Self::Exact,
+            model::MoveMethod::Counters(_) => Self::Counters,
+        }
+    }
 }
 
 /// One comparison of a move's target with its source.
@@ -45,23 +65,20 @@ pub struct MovePlan {
 )]
 pub struct MoveCheck {
     /// `blocks`, `warns` or `passes`.
-    pub outcome: String,
+    #[schema(value_type = String)]
+    pub outcome: GuardOutcome,
     pub message: String,
 }
 
 impl From<view::MovePlan> for MovePlan {
     fn from(plan: view::MovePlan) -> Self {
         let text = &messages().moves;
-        let checks = plan.checks.iter().map(|check| {
-            let outcome = match check.outcome {
-                GuardOutcome::Blocks => "blocks",
-                GuardOutcome::Warns => "warns",
-                GuardOutcome::Passes => "passes",
-            };
-            MoveCheck { outcome: outcome.into(), message: (text.fact)(&check.fact).join(" ") }
+        let checks = plan.checks.iter().map(|check| MoveCheck {
+            outcome: check.outcome,
+            message: (text.fact)(&check.fact).join(" "),
         });
         Self {
-            method: plan.method.key().into(),
+            method: plan.method.into(),
             explanation: (text.method)(plan.method).join(" "),
             checks: checks.collect(),
         }
@@ -92,13 +109,15 @@ impl From<view::MovePlan> for MovePlan {
 pub struct Move {
     pub source: String,
     pub into: String,
-    #[schema(format = DateTime)]
-    pub began_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub began_at: Time,
     pub requested_by: String,
     /// `exact` or `counters`.
-    pub method: String,
+    #[schema(value_type = String)]
+    pub method: MoveMethod,
     /// `rehearsing`, `waiting`, `copying`, `switching`, `done` or `cancelled`.
-    pub stage: String,
+    #[schema(value_type = String)]
+    pub stage: MoveStage,
     /// The znodes that the running pass over the source has read.
     pub progress: u64,
     /// The last rehearsal that succeeded. It took as long as the copy is expected to.
@@ -126,8 +145,8 @@ pub struct Move {
     example = json!({"endedAt": "2027-01-04T09:21:10Z", "durationMs": 14200, "znodes": 200_000})
 )]
 pub struct TimedCopy {
-    #[schema(format = DateTime)]
-    pub ended_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub ended_at: Time,
     pub duration_ms: u64,
     /// The source's persistent znodes.
     pub znodes: u64,
@@ -154,11 +173,7 @@ impl From<Connected> for ConnectedClients {
 
 impl From<model::TimedCopy> for TimedCopy {
     fn from(copy: model::TimedCopy) -> Self {
-        Self {
-            ended_at: copy.ended_at.rfc3339(),
-            duration_ms: copy.duration_ms,
-            znodes: copy.znodes,
-        }
+        Self { ended_at: copy.ended_at.into(), duration_ms: copy.duration_ms, znodes: copy.znodes }
     }
 }
 
@@ -169,10 +184,10 @@ impl From<view::MoveStatus> for Move {
         Self {
             source: state.source.to_string(),
             into: state.target.to_string(),
-            began_at: state.began_at.rfc3339(),
+            began_at: state.began_at.into(),
             requested_by: state.requested_by,
-            method: state.method.key().into(),
-            stage: state.stage.into_str().into(),
+            method: state.method.into(),
+            stage: state.stage,
             progress,
             rehearsal: state.rehearsal.map(Into::into),
             copy: state.copy.map(Into::into),

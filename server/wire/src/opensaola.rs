@@ -6,9 +6,9 @@ mod operator;
 mod platform;
 mod update;
 
-pub use change::{ConfirmPackage, PackageChange, PackageWrite};
+pub use change::{ChangeState, ConfirmPackage, PackageChange, PackageChangeKind, PackageWrite};
 pub use check::{PackageCheck, PackageError, ReplacedPackage};
-use menagerie_model::opensaola::PackageRow;
+use menagerie_model::opensaola::{PackageAction, PackageRow, PackageState};
 pub use operator::{FieldOverride, NewOperator, OperatorChange};
 pub use platform::{PlatformAction, PlatformOperator};
 use serde::{Deserialize, Serialize};
@@ -43,7 +43,8 @@ pub struct Package {
     /// - `installing`: OpenSaola has not responded yet.
     /// - `failed`: it could not be installed.
     /// - `gone`: it no longer exists, but is still referenced.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: PackageState,
     /// The enabled package that OpenSaola will uninstall at its next start, when it retries
     /// installing this one. Heal this package to prevent that.
     pub threatens: Option<String>,
@@ -54,7 +55,8 @@ pub struct Package {
     /// The MiddlewareOperators that reference the package.
     pub operators: Vec<PackageUser>,
     /// The actions currently available to the caller.
-    pub deeds: Vec<String>,
+    #[schema(value_type = Vec<String>)]
+    pub deeds: Vec<PackageAction>,
 }
 
 /// An ensemble or an operator that uses a package.
@@ -82,12 +84,12 @@ impl Package {
             cluster: cluster.to_owned(),
             name: row.name,
             version: row.version,
-            state: row.state.into_str().into(),
+            state: row.state,
             threatens: row.would_replace,
             errors: row.errors,
             users: row.users.into_iter().map(user).collect(),
             operators: row.operators.iter().filter_map(operator).collect(),
-            deeds: row.actions.iter().map(|action| action.into_str().into()).collect(),
+            deeds: row.actions,
         }
     }
 }

@@ -1,12 +1,14 @@
 //! Operations and the progress of their steps.
 
-use menagerie_model::operations::{Check, StepRecord};
+use menagerie_model::{
+    actions::ActionKind,
+    operations::{Check, Condition, ControlRequest, OperationState, StepRecord, StepState},
+};
 use menagerie_view::operations::OperationPage;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{actions::plan::Plan, ensemble::member::variant_name};
-use crate::language::messages;
+use crate::{Plan, Time, language::messages};
 
 /// A summary of an operation.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -35,17 +37,19 @@ pub struct OperationRow {
     /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`,
     /// `replace`, `expand_volumes`, `adopt`, `undo_adoption`, `restore`, `recover`, `stop`, `start`
     /// or `delete`.
-    pub action: String,
+    #[schema(value_type = String)]
+    pub action: ActionKind,
     /// `queued`, `running`, `paused`, `succeeded`, `failed` or `aborted`.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: OperationState,
     /// The number of finished steps.
     pub steps_done: u16,
     pub steps: u16,
     pub asked_by: String,
-    #[schema(format = DateTime)]
-    pub asked_at: String,
-    #[schema(format = DateTime)]
-    pub ended_at: Option<String>,
+    #[schema(value_type = String, format = DateTime)]
+    pub asked_at: Time,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ended_at: Option<Time>,
 }
 
 impl From<menagerie_model::operations::OperationRow> for OperationRow {
@@ -55,13 +59,13 @@ impl From<menagerie_model::operations::OperationRow> for OperationRow {
             cluster: row.ensemble.cluster,
             namespace: row.ensemble.namespace,
             ensemble: row.ensemble.name,
-            action: row.action.into_str().into(),
-            state: row.state.into_str().into(),
+            action: row.action,
+            state: row.state,
             steps_done: row.done,
             steps: row.steps,
             asked_by: row.requested_by,
-            asked_at: row.requested_at.rfc3339(),
-            ended_at: row.ended_at.map(|at| at.rfc3339()),
+            asked_at: row.requested_at.into(),
+            ended_at: row.ended_at.map(Time::from),
         }
     }
 }
@@ -133,15 +137,16 @@ pub struct Operation {
     pub plan: Plan,
     pub progress: Vec<Step>,
     /// The pending control request, if any: `pause`, `continue` or `abort`.
-    pub wish: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub wish: Option<ControlRequest>,
     /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`,
     /// `timed_out`, `guard_failed`, `ensemble_gone`, `deletion_hangs`, `image_not_pulled`,
     /// `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle` or `trigger_unheard`.
     pub trouble: Option<String>,
     /// A human-readable explanation of `trouble`.
     pub why: Option<String>,
-    #[schema(format = DateTime)]
-    pub started_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub started_at: Option<Time>,
     /// The longest time without a leader while it ran, in milliseconds.
     pub longest_leaderless_ms: Option<u64>,
     /// The number of leader changes during the operation.
@@ -158,10 +163,10 @@ impl From<OperationPage> for Operation {
             reason: operation.reason,
             request_id: operation.request_id,
             plan: operation.plan.into(),
-            wish: operation.control_request.map(|request| request.into_str().into()),
+            wish: operation.control_request,
             trouble: operation.failure.as_ref().map(<&str>::from).map(String::from),
             why: operation.failure.as_ref().map(messages().operation.failure),
-            started_at: operation.started_at.map(|at| at.rfc3339()),
+            started_at: operation.started_at.map(Time::from),
             longest_leaderless_ms: operation.longest_leaderless_ms,
             elections: operation.elections,
         }
@@ -188,11 +193,12 @@ impl From<OperationPage> for Operation {
 pub struct Step {
     pub says: String,
     /// `waiting`, `running`, `done`, `failed` or `skipped`.
-    pub state: String,
-    #[schema(format = DateTime)]
-    pub started_at: Option<String>,
-    #[schema(format = DateTime)]
-    pub ended_at: Option<String>,
+    #[schema(value_type = String)]
+    pub state: StepState,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub started_at: Option<Time>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ended_at: Option<Time>,
     pub checks: Vec<Evidence>,
 }
 
@@ -200,9 +206,9 @@ impl From<StepRecord> for Step {
     fn from(record: StepRecord) -> Self {
         Self {
             says: (messages().plan.step)(&record.step),
-            state: variant_name(&record.state),
-            started_at: record.started_at.map(|at| at.rfc3339()),
-            ended_at: record.ended_at.map(|at| at.rfc3339()),
+            state: record.state,
+            started_at: record.started_at.map(Time::from),
+            ended_at: record.ended_at.map(Time::from),
             checks: record.checks.into_iter().map(Evidence::from).collect(),
         }
     }
@@ -220,22 +226,22 @@ impl From<StepRecord> for Step {
 )]
 pub struct Evidence {
     /// The condition's identifier.
-    #[schema(example = "synced_with_leader")]
-    pub condition: String,
+    #[schema(value_type = String, example = "synced_with_leader")]
+    pub condition: Condition,
     pub met: bool,
     /// The observed object versions, responses or roles.
     pub evidence: String,
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
 }
 
 impl From<Check> for Evidence {
     fn from(check: Check) -> Self {
         Self {
-            condition: variant_name(&check.condition),
+            condition: check.condition,
             met: check.met,
             evidence: check.evidence,
-            at: check.at.rfc3339(),
+            at: check.at.into(),
         }
     }
 }

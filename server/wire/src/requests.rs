@@ -3,16 +3,29 @@
 pub mod bulk;
 pub(crate) mod direct_change;
 
-use menagerie_model::{Timestamp, plan::Guard, requests as model};
-use menagerie_view::requests::page::{Preview, RequestPage};
+use std::borrow::Cow;
+
+use menagerie_model::{
+    VariantArray,
+    audit::AuditAction,
+    plan::Guard,
+    requests::{self as model, RequestState},
+};
+use menagerie_view::requests::{
+    page::{Preview, RequestPage},
+    permissions::RequestAction,
+};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{
+    PartialSchema, ToSchema,
+    openapi::{ObjectBuilder, RefOr, Schema, Type},
+};
 
 use super::{
     DirectPreview, GuardResult, Plan,
     requests::bulk::{BulkChange, BulkPlan},
 };
-use crate::language::messages;
+use crate::{Time, language::messages};
 
 /// A change that waits for an approval or for its time, or did so.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -44,25 +57,27 @@ pub struct ChangeRequest {
     /// Always `request`, which tells this 202 response from that of a started change.
     pub kind: String,
     pub id: String,
+    #[schema(value_type = RequestStateSchema)]
     pub state: RequestState,
     /// Whether the request will never change again. If it has an `operation`, follow that.
     pub is_final: bool,
     /// The ensemble or the znodes that would change, or the scope of the requested role.
     pub scope: String,
     /// The change's action in the audit log, such as `restart`, `write_znode` or `bind_role`.
-    pub action: String,
+    #[schema(value_type = String)]
+    pub action: AuditAction,
     /// A human-readable summary of the change.
     pub title: String,
     pub reason: String,
     pub requested_by: String,
-    #[schema(format = DateTime)]
-    pub requested_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub requested_at: Time,
     /// The chosen start; null for as soon as the policies allow.
-    #[schema(format = DateTime)]
-    pub start_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub start_at: Option<Time>,
     /// The end of the wait for an approval or a start.
-    #[schema(format = DateTime)]
-    pub expires_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub expires_at: Time,
     pub approval: Option<RecordedDecision>,
     /// The override of windows and freezes.
     pub emergency: Option<RecordedDecision>,
@@ -73,8 +88,8 @@ pub struct ChangeRequest {
     pub operation: Option<String>,
     /// The ensembles of a bulk change, with their progress.
     pub bulk: Option<BulkChange>,
-    #[schema(format = DateTime)]
-    pub ended_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ended_at: Option<Time>,
 }
 
 impl From<model::ChangeRequest> for ChangeRequest {
@@ -83,56 +98,46 @@ impl From<model::ChangeRequest> for ChangeRequest {
             kind: "request".into(),
             is_final: request.is_final(),
             id: request.id.0,
-            state: request.state.into(),
+            state: request.state,
             scope: request.scope.to_string(),
-            action: request.subject.audit_action().into_str().into(),
+            action: request.subject.audit_action(),
             title: (messages().request.subject)(&request.subject),
             reason: request.reason,
             requested_by: request.requested_by,
-            requested_at: request.requested_at.rfc3339(),
-            start_at: request.start.time().map(Timestamp::rfc3339),
-            expires_at: request.expires_at.rfc3339(),
+            requested_at: request.requested_at.into(),
+            start_at: request.start.time().map(Time::from),
+            expires_at: request.expires_at.into(),
             approval: request.approval.map(Into::into),
             emergency: request.emergency.map(Into::into),
             closure: request.closure.map(Into::into),
             cause: request.cause.map(Into::into),
             operation: request.operation.map(|id| id.0),
             bulk: request.subject.bulk().cloned().map(Into::into),
-            ended_at: request.ended_at.map(Timestamp::rfc3339),
+            ended_at: request.ended_at.map(Time::from),
         }
     }
 }
 
-/// The state of a request. One for an operation ends at `started`; others go on to `done` or
-/// `failed`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(example = "pending")]
-pub enum RequestState {
-    Pending,
-    Approved,
-    Started,
-    Done,
-    Failed,
-    Declined,
-    Withdrawn,
-    Expired,
-    Outdated,
+/// The schema of [`RequestState`], which lists its values.
+struct RequestStateSchema;
+
+impl PartialSchema for RequestStateSchema {
+    fn schema() -> RefOr<Schema> {
+        let description = "The state of a request. One for an operation ends at `started`; others \
+            go on to `done` or `failed`.";
+        let mut schema = ObjectBuilder::new()
+            .schema_type(Type::String)
+            .description(Some(description))
+            .enum_values(Some(RequestState::VARIANTS.iter().map(|state| state.into_str())))
+            .build();
+        schema.example = Some(RequestState::Pending.into_str().into());
+        schema.into()
+    }
 }
 
-impl From<model::RequestState> for RequestState {
-    fn from(state: model::RequestState) -> Self {
-        match state {
-            model::RequestState::Pending => Self::Pending,
-            model::RequestState::Approved => Self::Approved,
-            model::RequestState::Started => Self::Started,
-            model::RequestState::Done => Self::Done,
-            model::RequestState::Failed => Self::Failed,
-            model::RequestState::Declined => Self::Declined,
-            model::RequestState::Withdrawn => Self::Withdrawn,
-            model::RequestState::Expired => Self::Expired,
-            model::RequestState::Outdated => Self::Outdated,
-        }
+impl ToSchema for RequestStateSchema {
+    fn name() -> Cow<'static, str> {
+        "RequestState".into()
     }
 }
 
@@ -147,14 +152,14 @@ impl From<model::RequestState> for RequestState {
 )]
 pub struct RecordedDecision {
     pub by: String,
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     pub comment: String,
 }
 
 impl From<model::Decision> for RecordedDecision {
     fn from(decision: model::Decision) -> Self {
-        Self { by: decision.by, at: decision.at.rfc3339(), comment: decision.comment }
+        Self { by: decision.by, at: decision.at.into(), comment: decision.comment }
     }
 }
 
@@ -202,7 +207,8 @@ pub struct RequestPreview {
     /// Send it with the approval to accept `newWarnings`.
     pub fingerprint: String,
     /// Which of `approve`, `decline`, `withdraw` and `override` the caller can do now.
-    pub actions: Vec<String>,
+    #[schema(value_type = Vec<String>)]
+    pub actions: Vec<RequestAction>,
 }
 
 impl From<RequestPage> for RequestPreview {
@@ -218,12 +224,7 @@ impl From<RequestPage> for RequestPreview {
                 .map(|fact| Guard::warns(fact).into())
                 .collect(),
             fingerprint: page.fingerprint,
-            actions: page
-                .abilities
-                .actions
-                .into_iter()
-                .map(|action| action.into_str().into())
-                .collect(),
+            actions: page.abilities.actions,
         };
         match page.preview {
             Some(Preview::Plan(plan)) => preview.plan = Some((*plan).into()),

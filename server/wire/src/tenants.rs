@@ -1,8 +1,8 @@
 //! Tenants, and the ensembles that they share.
 
 use menagerie_model::{
-    ensemble::finding::Finding,
-    tenants::{self as model, IsolationFact, TenantProblem, secret_name},
+    ensemble::{finding::Finding, health::Health},
+    tenants::{self as model, IsolationFact, TenantProblem, TenantStage, secret_name},
 };
 use menagerie_view::tenants::{self as view, format_bytes};
 use serde::{Deserialize, Serialize};
@@ -69,10 +69,12 @@ pub struct Tenant {
     pub secret: String,
     pub connect_string: Option<String>,
     /// `creating`, `ready` or `deleting`.
-    pub stage: String,
+    #[schema(value_type = String)]
+    pub stage: TenantStage,
     /// Why the last attempt at a change has failed. Another one follows.
     pub failure: Option<String>,
-    pub health: String,
+    #[schema(value_type = String)]
+    pub health: Health,
     pub quota: TenantQuota,
     pub used: Option<TenantUsage>,
     /// Whether an older password is still valid.
@@ -94,9 +96,9 @@ impl From<view::TenantRow> for Tenant {
             shared_ensemble: tenant.host.to_string(),
             secret: secret_name(&tenant.name),
             connect_string,
-            stage: tenant.stage.into_str().into(),
+            stage: tenant.stage,
             failure: tenant.failure.map(describe),
-            health: health.into_str().into(),
+            health,
             quota: tenant.quota.into(),
             used: used.map(Into::into),
             rotating: is_rotating,
@@ -271,19 +273,28 @@ impl From<view::TenantPlan> for TenantChange {
 #[schema(example = json!({"outcome": "warns", "message": "Quotas aren't enforced."}))]
 pub struct IsolationCheck {
     /// `passes`, `warns` or `unknown`.
-    pub outcome: String,
+    #[schema(value_type = String)]
+    pub outcome: IsolationOutcome,
     pub message: String,
+}
+
+/// Whether something keeps tenants apart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum IsolationOutcome {
+    Passes,
+    Warns,
+    Unknown,
 }
 
 impl From<&IsolationFact> for IsolationCheck {
     fn from(fact: &IsolationFact) -> Self {
-        let outcome = fact
-            .is_protective()
-            .map_or("unknown", |is_protective| if is_protective { "passes" } else { "warns" });
-        Self {
-            outcome: outcome.into(),
-            message: (messages().tenants.isolation_fact)(fact).join(" "),
-        }
+        let outcome = match fact.is_protective() {
+            Some(true) => IsolationOutcome::Passes,
+            Some(false) => IsolationOutcome::Warns,
+            None => IsolationOutcome::Unknown,
+        };
+        Self { outcome, message: (messages().tenants.isolation_fact)(fact).join(" ") }
     }
 }
 

@@ -8,8 +8,7 @@ use menagerie_view::timeline::{Entries, PathSeries};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::ensemble::member::variant_name;
-use crate::language::messages;
+use crate::{Time, language::messages};
 
 /// A page of an ensemble's timeline.
 #[derive(Serialize, ToSchema)]
@@ -18,7 +17,8 @@ pub struct Timeline {
     /// Newest first.
     pub items: Vec<TimelineEntry>,
     /// Send it as `before` for older entries; null at the end.
-    pub older: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub older: Option<Time>,
 }
 
 /// An event on the timeline.
@@ -32,16 +32,33 @@ pub struct Timeline {
     })
 )]
 pub struct TimelineEntry {
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// `recording`, `health`, `member`, `spec`, `found`, `resolved`, `kubernetes`, `operation`,
     /// `alert` or `unreadable`; more may be added.
-    pub kind: String,
+    #[schema(value_type = String)]
+    pub kind: EntryKind,
     /// Depending on `kind`: the new health, the member's pod, the finding's kind, the Kubernetes
     /// object, the operation's ID or the alert's rule.
     pub subject: Option<String>,
     /// A human-readable description.
     pub text: String,
+}
+
+/// What an event on the timeline is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum EntryKind {
+    Recording,
+    Health,
+    Member,
+    Spec,
+    Found,
+    Resolved,
+    Kubernetes,
+    Operation,
+    Alert,
+    Unreadable,
 }
 
 /// Time series of member metrics.
@@ -56,8 +73,8 @@ pub struct TimelineEntry {
     })
 )]
 pub struct Series {
-    #[schema(format = DateTime)]
-    pub starts_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub starts_at: Time,
     pub step_seconds: i64,
     pub lines: Vec<SeriesLine>,
     /// The five busiest top-level znodes that the caller may read.
@@ -82,7 +99,8 @@ pub struct SeriesLine {
     /// `latency`, `fsync` and `canary` in milliseconds, `bytes` and `heap` in bytes, `outstanding`,
     /// `lag`, `connections`, `znodes`, `watches`, `ephemerals`, and per second `reads`, `writes`,
     /// `written_bytes` and `new_sessions`.
-    pub metric: String,
+    #[schema(value_type = String)]
+    pub metric: Metric,
     /// One value per step; null if nothing was measured.
     pub values: Vec<Option<f64>>,
 }
@@ -91,7 +109,7 @@ impl From<Entries> for Timeline {
     fn from(entries: Entries) -> Self {
         Self {
             items: entries.items.into_iter().map(TimelineEntry::from).collect(),
-            older: entries.older.map(|at| at.rfc3339()),
+            older: entries.older.map(Time::from),
         }
     }
 }
@@ -100,19 +118,21 @@ impl From<Entry> for TimelineEntry {
     fn from((at, event): Entry) -> Self {
         let text = (messages().timeline.event)(messages(), &event, at);
         let (kind, subject) = match event {
-            Event::Recording { .. } => ("recording", None),
-            Event::Health { health, .. } => ("health", Some(health.into_str().into())),
-            Event::Member { pod, .. } => ("member", Some(pod)),
-            Event::Spike { .. } => ("member", None),
-            Event::Size { .. } | Event::Template { .. } | Event::Settings => ("spec", None),
-            Event::Found(finding) => ("found", Some(finding.kind().into())),
-            Event::Resolved(kind) => ("resolved", Some(kind)),
-            Event::Kubernetes(event) => ("kubernetes", Some(event.object)),
-            Event::Alert { rule, .. } => ("alert", rule.map(|rule| rule.key().into())),
-            Event::Operation(row) => ("operation", Some(row.id.0)),
-            Event::Unreadable => ("unreadable", None),
+            Event::Recording { .. } => (EntryKind::Recording, None),
+            Event::Health { health, .. } => (EntryKind::Health, Some(health.into_str().into())),
+            Event::Member { pod, .. } => (EntryKind::Member, Some(pod)),
+            Event::Spike { .. } => (EntryKind::Member, None),
+            Event::Size { .. } | Event::Template { .. } | Event::Settings => {
+                (EntryKind::Spec, None)
+            }
+            Event::Found(finding) => (EntryKind::Found, Some(finding.kind().into())),
+            Event::Resolved(kind) => (EntryKind::Resolved, Some(kind)),
+            Event::Kubernetes(event) => (EntryKind::Kubernetes, Some(event.object)),
+            Event::Alert { rule, .. } => (EntryKind::Alert, rule.map(|rule| rule.key().into())),
+            Event::Operation(row) => (EntryKind::Operation, Some(row.id.0)),
+            Event::Unreadable => (EntryKind::Unreadable, None),
         };
-        Self { at: at.rfc3339(), kind: kind.into(), subject, text }
+        Self { at: at.into(), kind, subject, text }
     }
 }
 
@@ -137,12 +157,12 @@ impl Series {
                 .iter()
                 .map(|value| value.map(|value| line.metric.in_base_unit(value)))
                 .collect();
-            SeriesLine { myid: line.myid, metric: variant_name(&line.metric), values }
+            SeriesLine { myid: line.myid, metric: line.metric, values }
         };
         let lines =
             Metric::charted().flat_map(|metric| series.lines_for(metric)).map(line).collect();
         Self {
-            starts_at: series.from.rfc3339(),
+            starts_at: series.from.into(),
             step_seconds: series.step_ms / 1_000,
             lines,
             paths: paths.into_iter().map(PathLines::from).collect(),

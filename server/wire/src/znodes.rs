@@ -7,11 +7,12 @@ pub(crate) mod request;
 pub(crate) mod usage;
 
 use menagerie_model::znodes::Acl;
-use menagerie_view::znodes::{compare::Difference, page::ZnodePage, search::Hit};
+use menagerie_view::znodes::{DisplayMode, compare::Difference, page::ZnodePage, search::Hit};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::znodes::quota::ZnodeQuota;
+use crate::Time;
 
 /// A znode with its stat, its data in a readable form, and its ACL.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -72,8 +73,8 @@ pub struct Znode {
     pub quota: Option<ZnodeQuota>,
     /// The pod that served the read.
     pub member: Option<String>,
-    #[schema(format = DateTime)]
-    pub read_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub read_at: Time,
 }
 
 /// ZooKeeper's stat.
@@ -98,10 +99,10 @@ pub struct Stat {
     pub czxid: String,
     pub mzxid: String,
     pub pzxid: String,
-    #[schema(format = DateTime)]
-    pub ctime: String,
-    #[schema(format = DateTime)]
-    pub mtime: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub ctime: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub mtime: Time,
     pub version: i32,
     pub cversion: i32,
     pub aversion: i32,
@@ -135,7 +136,8 @@ pub struct Data {
     /// data.
     pub packing: Option<String>,
     /// `json`, `text`, `hex`, `raw` or `decoded`.
-    pub form: String,
+    #[schema(value_type = String)]
+    pub form: DisplayMode,
     pub text: String,
     /// The number of bytes that `text` represents.
     pub shown_bytes: u64,
@@ -180,7 +182,7 @@ impl From<ZnodePage> for Znode {
             bytes: data.bytes,
             null: data.is_null,
             packing: data.compression.map(|(compression, _)| compression.name().into()),
-            form: data.form.into_str().to_owned(),
+            form: data.form,
             text: data.text,
             shown_bytes: data.shown_bytes,
         });
@@ -190,8 +192,8 @@ impl From<ZnodePage> for Znode {
                 czxid: stat.czxid.to_string(),
                 mzxid: stat.mzxid.to_string(),
                 pzxid: stat.pzxid.to_string(),
-                ctime: stat.ctime.rfc3339(),
-                mtime: stat.mtime.rfc3339(),
+                ctime: stat.ctime.into(),
+                mtime: stat.mtime.into(),
                 version: stat.version,
                 cversion: stat.cversion,
                 aversion: stat.aversion,
@@ -204,7 +206,7 @@ impl From<ZnodePage> for Znode {
             acl: page.acl.map(|acl| acl.into_iter().map(AclEntry::from).collect()),
             quota: page.quota.map(ZnodeQuota::from),
             member: page.member,
-            read_at: page.read_at.rfc3339(),
+            read_at: page.read_at.into(),
         }
     }
 }
@@ -247,8 +249,8 @@ pub struct ZnodeHit {
     pub bytes: u64,
     pub version: i32,
     pub ephemeral: bool,
-    #[schema(format = DateTime)]
-    pub changed_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub changed_at: Time,
 }
 
 impl From<Hit> for ZnodeHit {
@@ -259,7 +261,7 @@ impl From<Hit> for ZnodeHit {
             bytes: hit.bytes,
             version: hit.version,
             ephemeral: hit.ephemeral,
-            changed_at: hit.changed_at.rfc3339(),
+            changed_at: hit.changed_at.into(),
         }
     }
 }

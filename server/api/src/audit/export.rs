@@ -119,14 +119,16 @@ fn to_json_line(event: &AuditEvent) -> String {
 }
 
 fn to_csv_row(event: &AuditEvent) -> String {
+    let at = event.at.to_string();
+    let ended_at = event.ended_at.map(|at| at.to_string());
     let fields = [
-        Some(event.at.as_str()),
-        event.ended_at.as_deref(),
+        Some(at.as_str()),
+        ended_at.as_deref(),
         Some(&event.actor),
         event.token.as_deref(),
-        Some(event.action),
+        Some(event.action.into_str()),
         event.ensemble.as_deref(),
-        Some(event.result),
+        Some(event.result.into_str()),
         event.reason.as_deref(),
         event.refusal.as_deref(),
         Some(&event.origin),

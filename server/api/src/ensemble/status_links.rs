@@ -3,7 +3,7 @@
 use axum::{Json, http::StatusCode};
 use menagerie_model::ensemble::status_link;
 use menagerie_view::ensemble::status_link::StatusLinkForm;
-use menagerie_wire::Page;
+use menagerie_wire::{Page, Time};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -30,15 +30,15 @@ pub struct StatusLink {
     id: String,
     name: String,
     by: String,
-    #[schema(format = DateTime)]
-    until: String,
+    #[schema(value_type = String, format = DateTime)]
+    until: Time,
     /// The full URL. Returned only when the link is created.
     secret: Option<String>,
 }
 
 impl From<status_link::StatusLink> for StatusLink {
     fn from(status_link::StatusLink { id, name, by, until }: status_link::StatusLink) -> Self {
-        Self { id, name, by, until: until.rfc3339(), secret: None }
+        Self { id, name, by, until: until.into(), secret: None }
     }
 }
 

@@ -2,7 +2,6 @@
 
 use axum::Json;
 use menagerie_view::fleet::what_if::{self, WhatIfQuery};
-use menagerie_wire::variant_name;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
@@ -48,7 +47,8 @@ pub struct Affected {
     /// `cluster/namespace/name`.
     ensemble: String,
     /// `data`, `quorum`, `unknown`, `margin` or `nothing`.
-    loses: String,
+    #[schema(value_type = String)]
+    loses: what_if::Loss,
     pods: Vec<String>,
     /// How many more voters it could lose afterwards; null without a quorum.
     survives: Option<u16>,
@@ -71,7 +71,7 @@ pub(crate) async fn get(
     let page = services.fleet().what_if(&cx, &WhatIfQuery { cluster, nodes, zones, pods });
     let to_wire = |affected: what_if::AffectedEnsemble| Affected {
         ensemble: affected.ensemble.to_string(),
-        loses: variant_name(&affected.loss),
+        loses: affected.loss,
         pods: affected.pods,
         survives: affected.after.fault_tolerance(),
     };

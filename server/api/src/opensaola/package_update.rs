@@ -7,7 +7,7 @@ use axum::{
 };
 use menagerie_service::opensaola::{ChangeOutcome, UpdateConfirmation};
 use menagerie_view::requests::page::Submitted;
-use menagerie_wire::{ChangePackage, PackageUpdate};
+use menagerie_wire::{ChangePackage, ChangeState, PackageUpdate};
 
 use crate::{
     actions::change_options::ChangeParams,
@@ -52,7 +52,7 @@ pub(crate) async fn update(
     if params.dry_run {
         let plan =
             services.opensaola().review_package_update(&cx, &name, Some(is_withdrawal)).await?;
-        return Ok(Json(PackageUpdate::new(plan, "planned")).into_response());
+        return Ok(Json(PackageUpdate::new(plan, ChangeState::Planned)).into_response());
     }
     // Plan first, because afterwards the plan would describe the next change. Defer any error, so
     // that the update itself records it.
@@ -64,8 +64,10 @@ pub(crate) async fn update(
     };
     let (status, state) =
         match services.opensaola().update_package(&cx, &name, confirmation).await? {
-            Submitted::Started(ChangeOutcome::Done) => (StatusCode::OK, "done"),
-            Submitted::Started(ChangeOutcome::Pending) => (StatusCode::ACCEPTED, "waiting"),
+            Submitted::Started(ChangeOutcome::Done) => (StatusCode::OK, ChangeState::Done),
+            Submitted::Started(ChangeOutcome::Pending) => {
+                (StatusCode::ACCEPTED, ChangeState::Waiting)
+            }
             Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
         };
     let mut result = plan?;

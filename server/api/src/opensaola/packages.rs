@@ -9,7 +9,7 @@ use axum::{
 use menagerie_core::error::Error;
 use menagerie_model::{error::AppError, opensaola::PackageAction};
 use menagerie_service::opensaola::{self, ChangeOutcome, Confirmation, MAX_UPLOAD_BYTES};
-use menagerie_wire::{ConfirmPackage, PackageChange, PackageCheck};
+use menagerie_wire::{ConfirmPackage, PackageChange, PackageChangeKind, PackageCheck};
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
 
@@ -118,8 +118,12 @@ pub(crate) async fn publish(
         .opensaola()
         .publish_package(&cx, &path.cluster, archive, &params.reason, params.replaces.as_deref())
         .await?;
-    let response =
-        PackageChange::new(&path.cluster, &check.name, "publish", outcome == ChangeOutcome::Done);
+    let response = PackageChange::new(
+        &path.cluster,
+        &check.name,
+        PackageChangeKind::Publish,
+        outcome == ChangeOutcome::Done,
+    );
     Ok((status_code(outcome, StatusCode::CREATED), Json(response)).into_response())
 }
 
@@ -177,7 +181,7 @@ pub(crate) async fn change(
     let response = PackageChange::new(
         &path.cluster,
         &path.package,
-        action.into_str(),
+        PackageChangeKind::Action(action),
         outcome == ChangeOutcome::Done,
     );
     Ok((status_code(outcome, StatusCode::OK), Json(response)).into_response())

@@ -206,7 +206,7 @@ pub fn describe_change(change: AppliedChange) -> ZnodeChangeResult {
         path: change.path.to_string(),
         below: None,
         below_refused: None,
-        no_undo: change.no_undo.map(|reason| reason.into_str().to_owned()),
+        no_undo: change.no_undo,
         locks_out: false,
         policy: None,
         counters_behind: change.counters_behind.into_iter().map(String::from).collect(),

@@ -1,5 +1,6 @@
 //! Starts an action on an ensemble, or shows its plan in a dry run.
 
+use menagerie_model::plan::PlanVerdict;
 use menagerie_wire::{self as wire, Operation, Plan};
 use serde::Serialize;
 
@@ -64,11 +65,11 @@ impl Submitter<'_> {
         if self.is_dry_run {
             let plan: Reply<Plan> = self.client.post(path, &[("dryRun", "true")], body).await?;
             show(self.output, &plan, table::plan)?;
-            return match plan.body.verdict.as_str() {
-                "blocked" => Err(Failure::Blocked(format!(
+            return match plan.body.verdict {
+                PlanVerdict::Blocked => Err(Failure::Blocked(format!(
                     "blocked by a check: {description} would be rejected"
                 ))),
-                _ => Ok(()),
+                PlanVerdict::Allowed | PlanVerdict::Warned => Ok(()),
             };
         }
         let started = requests::submit::<Operation>(
@@ -99,7 +100,7 @@ impl Submitter<'_> {
     /// starting.
     async fn refuse_losses(&self, path: &[&str], body: &impl Serialize) -> Result<(), Failure> {
         let plan: Plan = self.client.post(path, &[("dryRun", "true")], body).await?;
-        if plan.verdict == "blocked" || plan.losses.is_empty() {
+        if plan.verdict == PlanVerdict::Blocked || plan.losses.is_empty() {
             return Ok(());
         }
         Err(Failure::Blocked(format!(

@@ -3,7 +3,10 @@
 use std::time::Duration;
 
 use clap::Args;
-use menagerie_wire::{Rehearsal, RehearsalSchedule, Rehearse, SetRehearsalSchedule};
+use menagerie_model::rehearsal::RehearsalStage;
+use menagerie_wire::{
+    Rehearsal, RehearsalSchedule, RehearsalState, Rehearse, SetRehearsalSchedule,
+};
 
 use crate::{
     Failure, Output,
@@ -11,6 +14,7 @@ use crate::{
     progress,
     run::{ensemble_path, fetch_all, show},
     table::{or_dash, table},
+    words::key,
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
@@ -51,14 +55,14 @@ pub async fn rehearse(
         client.post(&endpoint, &[], &Rehearse { namespace: args.namespace.clone() }).await?;
     // A removal that waits may do so for days.
     let is_waited_for = |body: &Rehearsal| {
-        body.state == "running"
-            || body.stage != "ended" && body.delay.is_none() && !body.has_leftovers
+        body.state == RehearsalState::Running
+            || body.stage != RehearsalStage::Ended && body.delay.is_none() && !body.has_leftovers
     };
     while is_waited_for(&rehearsal.body) {
         progress::set(format!(
             "Rehearsing in {}: {}",
             rehearsal.body.into,
-            note(&rehearsal.body).unwrap_or(&rehearsal.body.stage)
+            note(&rehearsal.body).unwrap_or(rehearsal.body.stage.into_str())
         ));
         tokio::time::sleep(POLL_INTERVAL).await;
         let all: Vec<Reply<Rehearsal>> =
@@ -69,10 +73,10 @@ pub async fn rehearse(
     }
     show(output, &rehearsal, |rehearsal| list(std::slice::from_ref(rehearsal)))?;
     let body = rehearsal.body;
-    if body.stage != "ended" || body.has_leftovers {
+    if body.stage != RehearsalStage::Ended || body.has_leftovers {
         progress::note(&format!("warning: {} or its volume hasn't been removed yet", body.into));
     }
-    if body.state == "proven" {
+    if body.state == RehearsalState::Proven {
         Ok(())
     } else {
         Err(Failure::Failed("the restore wasn't proven".into()))
@@ -115,9 +119,9 @@ pub fn list(items: &[Rehearsal]) -> String {
     let mut table = table(&["BEGAN", "STATE", "STAGE", "RESTORED", "SECONDS", "OPERATION", "NOTE"]);
     for item in items {
         table.add_row([
-            item.began_at.clone(),
-            item.state.clone(),
-            item.stage.clone(),
+            item.began_at.to_string(),
+            key(item.state),
+            key(item.stage),
             or_dash(item.point.as_ref()),
             or_dash(item.duration_ms.map(|ms| ms / 1000)),
             or_dash(item.operation.as_ref()),

@@ -2,7 +2,7 @@
 
 use clap::Args;
 use menagerie_model::znodes::escape_invisible;
-use menagerie_wire::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, StoreScan};
+use menagerie_wire::{DeleteEarlierBackups, EarlierBackups, JobState, NewStoreScan, StoreScan};
 
 use super::POLL_INTERVAL;
 use crate::{
@@ -55,7 +55,7 @@ pub fn earlier(items: &[EarlierBackups]) -> String {
             item.ensemble.clone(),
             item.count.to_string(),
             item.bytes.to_string(),
-            item.newest.clone(),
+            item.newest.to_string(),
             yes_no(item.recreated),
             yes_no(item.may_still_run),
         ]);
@@ -71,11 +71,12 @@ pub async fn scan(client: &ApiClient, output: Output, scope: &str) -> Result<(),
             client.with_retries(async || fetch_all(client, &SCANS, &[]).await).await?;
         Ok::<_, Failure>(all.into_iter().find(|listed| listed.body.scope == scope))
     };
-    let mut scan = match find(scope.trim()).await?.filter(|scan| scan.body.state == "running") {
-        Some(running) => running,
-        None => client.post(&SCANS, &[], &NewStoreScan { scope: scope.into() }).await?,
-    };
-    while scan.body.state == "running" {
+    let mut scan =
+        match find(scope.trim()).await?.filter(|scan| scan.body.state == JobState::Running) {
+            Some(running) => running,
+            None => client.post(&SCANS, &[], &NewStoreScan { scope: scope.into() }).await?,
+        };
+    while scan.body.state == JobState::Running {
         progress::set(format!(
             "Scanning: {} backups and {} log segments so far",
             scan.body.backups, scan.body.segments

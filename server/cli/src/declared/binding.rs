@@ -34,7 +34,7 @@ pub async fn plan(client: &ApiClient, binding: &Binding) -> Result<Vec<Differenc
             .scope
             .parse::<Scope>()
             .is_ok_and(|held| held.path().is_none() && held.contains(&scope));
-        covers && held.role == Role::Admin.into_str() && held.expires_at.is_none()
+        covers && held.role == Role::Admin && held.expires_at.is_none()
     };
     if !(caller.bindings.iter().any(administers) && caller.limit.iter().all(administers)) {
         return Err(EntryError::new(
@@ -78,13 +78,12 @@ pub async fn apply(client: &ApiClient, binding: &Binding) -> Result<Outcome> {
 }
 
 async fn find_missing(client: &ApiClient, binding: &Binding) -> Result<Option<Missing>> {
-    let role = binding.role.as_str();
-    if role.parse::<Role>().is_err() {
+    let Ok(role) = binding.role.parse::<Role>() else {
         return Err(EntryError::new(
             "role",
-            format!("`{role}` is not one of {}", Role::ALL.map(<&str>::from).join(", ")),
+            format!("`{}` is not one of {}", binding.role, Role::ALL.map(<&str>::from).join(", ")),
         ));
-    }
+    };
     let scope = parse_scope(binding)?.to_string();
     match (binding.account.as_deref().map(str::trim), binding.group.as_deref().map(str::trim)) {
         (Some(name), None) => {

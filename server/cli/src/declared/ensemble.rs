@@ -3,7 +3,10 @@
 
 use std::time::{Duration, Instant};
 
-use menagerie_model::{actions::ActionKind, error::AppError};
+use menagerie_model::{
+    actions::ActionKind, ensemble::health::Health, error::AppError, operations::OperationState,
+    plan::GuardOutcome,
+};
 use menagerie_wire::{
     self as wire, ChangeRequest, Operation, OperationRow, Plan, PodTemplate, RequestPreview,
     Settings,
@@ -71,15 +74,18 @@ async fn check_matching_fields(
     steps: &[Step],
 ) -> Result<()> {
     if let Some(OperationRow { id, action, state, .. }) = &current.unfinished
-        && let Some(field) = matching_field(declared, steps, action)
+        && let Some(field) = matching_field(declared, steps, *action)
     {
         return Err(EntryError::new(
             field,
-            format!("operation {id} {state} partway: repair or restart the ensemble first"),
+            format!(
+                "operation {id} {} partway: repair or restart the ensemble first",
+                state.into_str()
+            ),
         ));
     }
     for (request, plan) in open_requests(client, declared).await? {
-        if let Some(field) = matching_field(declared, steps, &plan.action) {
+        if let Some(field) = matching_field(declared, steps, plan.action) {
             return Err(conflict(field, &request.body));
         }
     }
@@ -195,13 +201,11 @@ pub async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<C
     let is_mixed = |finding: &wire::Finding| {
         matches!(finding.kind.as_str(), "rollout" | "restart_needed" | "mixed_versions")
     };
-    let is_settled = matches!(ensemble.health.as_str(), "serves" | "stopped")
+    let is_settled = matches!(ensemble.health, Health::Healthy | Health::Stopped)
         && !ensemble.findings.iter().any(is_mixed);
-    let unfinished = ensemble
-        .operations
-        .into_iter()
-        .next()
-        .filter(|last| !is_settled && matches!(last.state.as_str(), "failed" | "aborted"));
+    let unfinished = ensemble.operations.into_iter().next().filter(|last| {
+        !is_settled && matches!(last.state, OperationState::Failed | OperationState::Aborted)
+    });
     let mut current = Current {
         members: ensemble.voters,
         version: ensemble.version.unwrap_or_default(),
@@ -228,7 +232,7 @@ pub async fn observe(client: &ApiClient, declared: &Ensemble) -> Result<Option<C
 /// same action with other values.
 async fn check(cx: &Context<'_>, declared: &Ensemble, step: &Step) -> Result<Checked> {
     let plan = dry_run(cx.client, declared, step).await?;
-    if let Some(guard) = plan.guards.iter().find(|guard| guard.outcome == "blocks") {
+    if let Some(guard) = plan.guards.iter().find(|guard| guard.outcome == GuardOutcome::Blocks) {
         return Err(EntryError::new(
             step.field,
             format!("{} {}", guard.fact, guard.note).trim_end(),
@@ -303,7 +307,7 @@ fn action_path<'a>(
 
 impl Checked {
     fn notes(&self) -> Vec<String> {
-        let warnings = self.plan.guards.iter().filter(|guard| guard.outcome == "warns");
+        let warnings = self.plan.guards.iter().filter(|guard| guard.outcome == GuardOutcome::Warns);
         let mut notes: Vec<String> =
             warnings.map(|guard| format!("Warning: {}", guard.fact)).collect();
         if let Some(request) = &self.request {

@@ -82,7 +82,11 @@ pub fn steps(declared: &Ensemble, current: Option<&Current>) -> Result<Vec<Step>
 }
 
 /// Returns the field that an action changes, if the entry declares it and no step changes it.
-pub fn matching_field(declared: &Ensemble, steps: &[Step], action: &str) -> Option<&'static str> {
+pub fn matching_field(
+    declared: &Ensemble,
+    steps: &[Step],
+    action: ActionKind,
+) -> Option<&'static str> {
     let fields = [
         (ActionKind::Create, "name", true),
         (ActionKind::Upgrade, "version", declared.version.is_some()),
@@ -90,8 +94,7 @@ pub fn matching_field(declared: &Ensemble, steps: &[Step], action: &str) -> Opti
         (ActionKind::Configure, "settings", !declared.settings.is_empty()),
         (ActionKind::Scale, "members", declared.members.is_some()),
     ];
-    let (kind, field, is_declared) =
-        fields.into_iter().find(|(kind, ..)| kind.into_str() == action)?;
+    let (kind, field, is_declared) = fields.into_iter().find(|(kind, ..)| *kind == action)?;
     (is_declared && steps.iter().all(|step| step.action != kind)).then_some(field)
 }
 
@@ -384,10 +387,7 @@ fn probe_text(declared: &BTreeMap<String, u32>) -> String {
 
 pub fn to_pods(fields: &[PodField]) -> Pods {
     let text = |key: PodKey| {
-        fields
-            .iter()
-            .find(|field| field.key == key.into_str())
-            .and_then(|field| field.value.clone())
+        fields.iter().find(|field| field.key == key).and_then(|field| field.value.clone())
     };
     let lines = |key| text(key).map(|text| text.lines().map(str::to_owned).collect());
     let map = |key| {

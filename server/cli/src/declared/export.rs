@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use clap::{Args, ValueEnum};
 use menagerie_model::{EnsembleName, access::Scope, backups::mode, tenants::is_default_chroot};
 use menagerie_wire::{
-    self as wire, Account, BackupMode, BackupSchedule, EnsembleRow, GroupRule, PodTemplate,
-    ReceiverSettings, Settings, StoredPolicy,
+    self as wire, Account, BackupMode, BackupSchedule, ConfigSource, EnsembleRow, GroupRule,
+    PodTemplate, ReceiverSettings, Settings, StoredPolicy,
     declared::{
         Backups, Binding, Declarations, DeclaredSharing, DeclaredTenant, Ensemble, EnsembleAddress,
         OnCreate, Receiver, Schedule,
@@ -107,7 +107,7 @@ impl Get {
             bindings.extend(held.map(|held| Binding {
                 account: Some(account.name.clone()),
                 group: None,
-                role: held.role,
+                role: held.role.into_str().to_owned(),
                 scope: held.scope,
             }));
         }
@@ -118,7 +118,7 @@ impl Get {
         bindings.extend(rules.map(|rule| Binding {
             account: None,
             group: Some(rule.group),
-            role: rule.role,
+            role: rule.role.into_str().to_owned(),
             scope: rule.scope,
         }));
         bindings.retain(|binding| self.includes(&binding.scope));
@@ -154,7 +154,7 @@ impl Get {
                 pods: to_pods(&template.items),
                 settings: settings.map(|setting| (setting.key, setting.value)).collect(),
                 on_create: OnCreate {
-                    driver: Some(row.driver),
+                    driver: Some(row.driver.into_str().to_owned()),
                     storage: template.volume_size,
                     storage_class: template.storage_class,
                     ..OnCreate::default()
@@ -274,7 +274,7 @@ impl Get {
                 .await;
             if let Some(BackupSchedule { every_hours, keep, status: Some(status) }) =
                 none_if("backup_blocked", schedule)?
-                && status.source == "console"
+                && status.source == ConfigSource::Console
             {
                 schedules.push(Schedule { ensemble, every_hours, keep });
             }

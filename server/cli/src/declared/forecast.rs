@@ -21,7 +21,7 @@ use menagerie_model::{
 };
 use menagerie_view::self_service::policy_check::parse_amount;
 use menagerie_wire::{
-    EnsembleUsage, NewEnsemble, StoredPolicy, declared::Ensemble, language::messages,
+    EnsembleUsage, NewEnsemble, StoredPolicy, UsageState, declared::Ensemble, language::messages,
 };
 
 use super::{
@@ -93,7 +93,7 @@ impl Forecast {
                     memory_bytes,
                     storage_bytes,
                 } = row;
-                let ensembles = u64::from(state != "kept_volumes");
+                let ensembles = u64::from(state != UsageState::KeptVolumes);
                 usage.insert(
                     parse_name(&ensemble)?,
                     Footprint { ensembles, members, cpu_milli, memory_bytes, storage_bytes },

@@ -24,9 +24,10 @@ pub async fn plan(cx: &Context<'_>, declared: &DeclaredMove) -> Result<Vec<Diffe
         cx.require_declared(&declared.ensemble)?;
         return Ok(differences);
     };
-    if moves.iter().any(|newest| {
-        newest.into == declared.into && newest.stage != MoveStage::Cancelled.into_str()
-    }) {
+    if moves
+        .iter()
+        .any(|newest| newest.into == declared.into && newest.stage != MoveStage::Cancelled)
+    {
         return Ok(Vec::new());
     }
     match none_if(

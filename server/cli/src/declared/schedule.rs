@@ -1,7 +1,7 @@
 //! Declared backup schedules.
 
 use menagerie_model::backups::schedule::{MAX_EVERY_HOURS, MAX_KEEP};
-use menagerie_wire::{BackupSchedule, declared::Schedule};
+use menagerie_wire::{BackupSchedule, ConfigSource, declared::Schedule};
 
 use super::{
     backups,
@@ -56,7 +56,7 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
         changed.map(|(field, before, after)| Difference::field(field, before, after)).collect();
     // Equal values are stored too, or a lower default would later delete backups that the entry
     // says to keep.
-    if current.status.is_some_and(|status| status.source == "file") {
+    if current.status.is_some_and(|status| status.source == ConfigSource::File) {
         differences.push(Difference::note("This replaces the default of the configuration file."));
     }
     if differences.is_empty() {

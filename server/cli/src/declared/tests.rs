@@ -138,9 +138,12 @@ fn only_real_differences_become_actions() {
             .map(|step| step.action)
             .collect::<Vec<_>>()
     };
-    let setting: Setting = serde_json::from_value(
-        json!({"key": "maxClientCnxns", "default": "60", "unit": "", "changeable": true}),
-    )
+    let setting: Setting = serde_json::from_value(json!({
+        "key": "maxClientCnxns",
+        "default": "60",
+        "unit": "connections",
+        "changeable": true,
+    }))
     .unwrap();
     let pods = ensemble("pods: {cpu: 500m, tolerations: [a, b], labels: {team: x}}").pods;
     let current = Current {
@@ -223,8 +226,9 @@ fn declared_field_without_a_step_must_not_change() {
         .ensembles
         .remove(0);
     let steps = steps(&declared, Some(&Current { members: 5, ..Current::default() })).unwrap();
-    let fields = ["scale", "upgrade", "configure", "restart"]
-        .map(|action| matching_field(&declared, &steps, action));
+    let fields =
+        [ActionKind::Scale, ActionKind::Upgrade, ActionKind::Configure, ActionKind::Restart]
+            .map(|action| matching_field(&declared, &steps, action));
     assert_eq!(fields, [Some("members"), None, None, None]);
 }
 

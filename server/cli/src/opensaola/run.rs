@@ -7,8 +7,8 @@ use std::{
 };
 
 use menagerie_wire::{
-    self as wire, ChangePackage, ConfirmPackage, NewOperator, OperatorChange, PackageChange,
-    PackageCheck, PackageUpdate, PlatformOperator, Problem,
+    self as wire, ChangePackage, ChangeState, ConfirmPackage, NewOperator, OperatorChange,
+    PackageChange, PackageCheck, PackageUpdate, PlatformOperator, Problem,
 };
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 use serde::{Serialize, de::DeserializeOwned};
@@ -68,7 +68,7 @@ pub(crate) async fn package(
             };
             let Some(update) = update else { return Ok(()) };
             show(output, &update, table::update)?;
-            check_outcome(&update.body.state, update.body.blocked_by.as_deref())
+            check_outcome(update.body.state, update.body.blocked_by.as_deref())
         }
     }
 }
@@ -193,23 +193,23 @@ async fn send<T: DeserializeOwned>(
 
 fn report_package(output: Output, change: &Reply<PackageChange>) -> Result<(), Failure> {
     show(output, change, table::package_change)?;
-    check_outcome(&change.body.state, change.body.blocked_by.as_deref())
+    check_outcome(change.body.state, change.body.blocked_by.as_deref())
 }
 
 fn report_operator(output: Output, change: &Reply<OperatorChange>) -> Result<(), Failure> {
     show(output, change, table::operator_change)?;
-    check_outcome(&change.body.state, change.body.blocked_by.as_deref())
+    check_outcome(change.body.state, change.body.blocked_by.as_deref())
 }
 
-fn check_outcome(state: &str, blocked_by: Option<&str>) -> Result<(), Failure> {
+fn check_outcome(state: ChangeState, blocked_by: Option<&str>) -> Result<(), Failure> {
     match (state, blocked_by) {
         (_, Some(reason)) => {
             Err(Failure::Blocked(format!("the change would be refused: {reason}")))
         }
-        ("waiting", _) => Err(Failure::Failed(
+        (ChangeState::Waiting, None) => Err(Failure::Failed(
             "the change was written, but OpenSaola did not apply it within 30 s".into(),
         )),
-        _ => Ok(()),
+        (ChangeState::Planned | ChangeState::Done, None) => Ok(()),
     }
 }
 

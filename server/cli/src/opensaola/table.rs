@@ -3,13 +3,14 @@
 use std::fmt::Display;
 
 use menagerie_wire::{
-    OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PackageUser, PackageWrite,
-    PlatformOperator, language::messages,
+    ChangeState, OperatorChange, Package, PackageChange, PackageCheck, PackageUpdate, PackageUser,
+    PackageWrite, PlatformOperator, language::messages,
 };
+use serde::Serialize;
 
 use crate::{
     table::{full_name, policy_checks, table, yes_no},
-    words,
+    words::{self, key},
 };
 
 pub fn packages(items: &[Package]) -> String {
@@ -18,7 +19,7 @@ pub fn packages(items: &[Package]) -> String {
         table.add_row([
             format!("{}/{}", item.cluster, item.name),
             item.version.clone(),
-            words::label(&item.state, messages().package.state_label),
+            words::label(item.state, messages().package.state_label),
             item.users.len().to_string(),
             item.operators.len().to_string(),
             join_list(&item.deeds),
@@ -35,7 +36,7 @@ pub fn package(package: &Package) -> String {
     });
     let format_user = |user: &PackageUser| format!("{}/{}", user.namespace, user.name);
     [
-        format!("{}/{}: {}", package.cluster, package.name, package.state),
+        format!("{}/{}: {}", package.cluster, package.name, package.state.into_str()),
         lines("warning   ", warning),
         lines("error     ", &package.errors),
         lines("ensemble  ", package.users.iter().map(format_user)),
@@ -88,7 +89,13 @@ pub fn operators(items: &[PlatformOperator]) -> String {
 
 pub fn package_change(change: &PackageChange) -> String {
     [
-        format!("{} {}/{}: {}", change.deed, change.cluster, change.package, change.state),
+        format!(
+            "{} {}/{}: {}",
+            key(change.deed),
+            change.cluster,
+            change.package,
+            key(change.state)
+        ),
         lines("write   ", change.writes.iter().map(format_write)),
         lines("replaces ", &change.replaces),
         lines("blocked ", &change.blocked_by),
@@ -101,9 +108,9 @@ pub fn operator_change(change: &OperatorChange) -> String {
     [
         format!(
             "{} {}: {}",
-            change.deed,
+            key(change.deed),
             full_name(&change.cluster, &change.namespace, &change.name),
-            change.state
+            key(change.state)
         ),
         lines("write   ", &change.writes),
         lines(
@@ -122,12 +129,14 @@ pub fn update(update: &PackageUpdate) -> String {
         "{} to {}: {}{}",
         update.from,
         update.to,
-        update.state,
+        key(update.state),
         policy_checks(update.policy.as_ref())
     );
     match &update.blocked_by {
         Some(reason) => format!("{head}\nblocked {reason}"),
-        None if update.state == "planned" => format!("{head}{}", confirm_hint(&update.plan)),
+        None if update.state == ChangeState::Planned => {
+            format!("{head}{}", confirm_hint(&update.plan))
+        }
         None => head,
     }
 }
@@ -148,6 +157,7 @@ fn lines(label: &str, items: impl IntoIterator<Item = impl Display>) -> String {
     items.into_iter().map(|item| format!("\n{label}{item}")).collect()
 }
 
-fn join_list(items: &[String]) -> String {
-    if items.is_empty() { "-".into() } else { items.join(",") }
+fn join_list(items: &[impl Serialize]) -> String {
+    let keys: Vec<String> = items.iter().map(key).collect();
+    if keys.is_empty() { "-".into() } else { keys.join(",") }
 }

@@ -1,7 +1,7 @@
 //! The `bulk` subcommands, which change many ensembles as one request.
 
 use clap::{Args, Subcommand};
-use menagerie_model::actions::ActionKind;
+use menagerie_model::{actions::ActionKind, plan::GuardOutcome};
 use menagerie_wire::{
     SettingValue,
     requests::bulk::{BulkPlan, NewBulkChange},
@@ -15,6 +15,7 @@ use crate::{
     requests,
     run::show,
     table,
+    words::key,
 };
 
 const PATH: &[&str] = &["bulk-changes"];
@@ -158,22 +159,20 @@ pub(crate) fn review(plan: &BulkPlan) -> String {
     for (index, item) in plan.items.iter().enumerate() {
         let name = &item.ensemble;
         let verdict = match &item.plan {
-            Some(plan) => plan.verdict.as_str(),
-            None if item.is_unchanged => "unchanged",
-            None => "blocked",
+            Some(plan) => key(plan.verdict),
+            None if item.is_unchanged => "unchanged".to_owned(),
+            None => "blocked".to_owned(),
         };
         let steps = table::or_dash(item.plan.as_ref().map(|plan| plan.steps.len()));
-        rows.add_row([
-            name.clone(),
-            verdict.to_owned(),
-            steps,
-            table::yes_no(canary == Some(index)),
-        ]);
+        rows.add_row([name.clone(), verdict, steps, table::yes_no(canary == Some(index))]);
         lines.extend(
             item.blocker.as_ref().map(|cause| format!("blocks  {name}: {}", cause.message)),
         );
-        let warnings =
-            item.plan.iter().flat_map(|plan| &plan.guards).filter(|guard| guard.outcome == "warns");
+        let warnings = item
+            .plan
+            .iter()
+            .flat_map(|plan| &plan.guards)
+            .filter(|guard| guard.outcome == GuardOutcome::Warns);
         lines
             .extend(warnings.map(|guard| format!("warns   {name}: {} {}", guard.fact, guard.note)));
     }
@@ -181,11 +180,13 @@ pub(crate) fn review(plan: &BulkPlan) -> String {
         plan.policy
             .iter()
             .flat_map(|policy| &policy.checks)
-            .map(|check| format!("{:7} {} {}", check.result, check.fact, check.note)),
+            .map(|check| format!("{:7} {} {}", key(check.result), check.fact, check.note)),
     );
     let head = format!(
         "{}: the canary first, then {} at a time, about {} s",
-        plan.action, plan.concurrency, plan.about_s
+        plan.action.into_str(),
+        plan.concurrency,
+        plan.about_s
     );
     format!("{head}\n\n{}\n\n{}", rows.trim_fmt(), lines.join("\n")).trim_end().to_owned()
 }

@@ -4,7 +4,8 @@
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use menagerie_wire::{ChangeRequest, RequestState};
+use menagerie_model::requests::RequestState;
+use menagerie_wire::ChangeRequest;
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 

@@ -1,10 +1,11 @@
 //! Formats requests for the terminal. Their text comes from other users, so control characters are
 //! escaped.
 
+use menagerie_model::requests::{RequestState, bulk::ItemState};
+use menagerie_view::requests::permissions::RequestAction;
 use menagerie_wire::{
-    ChangeRequest, RequestPreview, RequestState, language::messages, requests::bulk::BulkChange,
+    ChangeRequest, RequestPreview, language::messages, requests::bulk::BulkChange,
 };
-use serde_json::json;
 
 use crate::{
     table::{or_dash, plan_review, table},
@@ -14,7 +15,7 @@ use crate::{
 pub fn requests(items: &[ChangeRequest]) -> String {
     let mut table = table(&["ID", "WHAT", "SCOPE", "STATE", "BY", "ASKED", "START"]);
     for item in items {
-        let state = words::label(&state_key(item.state), messages().request.state);
+        let state = words::label(item.state, messages().request.state);
         let start = or_dash(item.start_at.as_ref());
         let cells = [
             &item.id,
@@ -22,7 +23,7 @@ pub fn requests(items: &[ChangeRequest]) -> String {
             &item.scope,
             &state,
             &item.requested_by,
-            &words::ago(&item.requested_at),
+            &words::ago(item.requested_at),
             &start,
         ];
         table.add_row(cells.map(|cell| escape_controls(cell)));
@@ -33,7 +34,8 @@ pub fn requests(items: &[ChangeRequest]) -> String {
 pub fn request(request: &ChangeRequest) -> String {
     let ChangeRequest { id, action, scope, title, reason, requested_by, requested_at, .. } =
         request;
-    let state = words::label(&state_key(request.state), messages().request.state);
+    let action = action.into_str();
+    let state = words::label(request.state, messages().request.state);
     let mut lines = vec![format!("{id} {action} {scope}: {state}"), title.clone()];
     lines.extend(request.cause.as_ref().map(|cause| cause.message.clone()));
     lines.push(format!("requested by {requested_by} at {requested_at}: {reason}"));
@@ -66,7 +68,7 @@ fn bulk_items(bulk: &BulkChange) -> String {
         let cause = item.cause.as_ref().map(|cause| escape_controls(&cause.message));
         table.add_row([
             item.ensemble.clone(),
-            words::state(&item.state),
+            words::label(item.state, messages().bulk.state),
             or_dash(item.operation.as_ref()),
             or_dash(cause),
         ]);
@@ -79,7 +81,7 @@ pub fn pause(bulk: &BulkChange) -> Option<String> {
     let operation = bulk
         .items
         .iter()
-        .find(|item| item.state == "paused")
+        .find(|item| item.state == ItemState::Paused)
         .and_then(|item| item.operation.as_ref());
     operation
         .map(|id| format!("operation {id} is paused"))
@@ -90,10 +92,12 @@ fn bulk_status(bulk: &BulkChange) -> String {
     let done = bulk
         .items
         .iter()
-        .filter(|item| matches!(item.state.as_str(), "succeeded" | "unchanged"))
+        .filter(|item| matches!(item.state, ItemState::Succeeded | ItemState::Unchanged))
         .count();
-    let failure =
-        bulk.items.iter().find(|item| matches!(item.state.as_str(), "failed" | "outdated"));
+    let failure = bulk
+        .items
+        .iter()
+        .find(|item| matches!(item.state, ItemState::Failed | ItemState::Outdated));
     let mut parts = vec![format!("{done} of {} done", bulk.items.len())];
     parts.extend(failure.map(|item| format!("stopped at {}", item.ensemble)));
     parts.extend(pause(bulk));
@@ -121,7 +125,7 @@ pub fn preview(id: &str, preview: &RequestPreview) -> String {
     paragraphs.extend(preview.new_warnings.iter().map(|warning| {
         format!("New warning since the request: {} {}", warning.fact, warning.note)
     }));
-    if preview.actions.iter().any(|action| action == "approve") {
+    if preview.actions.contains(&RequestAction::Approve) {
         paragraphs.push(format!(
             "To approve exactly this: menagerie requests approve {id} --plan {}",
             preview.fingerprint
@@ -134,7 +138,7 @@ pub fn preview(id: &str, preview: &RequestPreview) -> String {
 pub fn status(request: &ChangeRequest) -> String {
     let state = match (request.state, &request.closure) {
         (state, Some(closure)) => {
-            format!("was {} by {}{}", state_key(state), closure.by, suffix(&closure.comment))
+            format!("was {} by {}{}", state.into_str(), closure.by, suffix(&closure.comment))
         }
         (RequestState::Pending, _) => "is waiting for approval".to_owned(),
         (RequestState::Approved, _) => match (&request.start_at, &request.emergency) {
@@ -142,9 +146,9 @@ pub fn status(request: &ChangeRequest) -> String {
             _ => "is waiting to start".to_owned(),
         },
         (state @ (RequestState::Started | RequestState::Failed | RequestState::Expired), _) => {
-            format!("has {}", state_key(state))
+            format!("has {}", state.into_str())
         }
-        (state, _) => format!("is {}", state_key(state)),
+        (state, _) => format!("is {}", state.into_str()),
     };
     let cause = request
         .cause
@@ -157,10 +161,6 @@ pub fn status(request: &ChangeRequest) -> String {
 
 fn suffix(detail: &str) -> String {
     if detail.is_empty() { String::new() } else { format!(": {detail}") }
-}
-
-fn state_key(state: RequestState) -> String {
-    json!(state).as_str().unwrap_or_default().to_owned()
 }
 
 fn escape_controls(text: &str) -> String {

@@ -217,7 +217,7 @@ fn list_table(items: &[StoredPolicy]) -> String {
             &policy.scope,
             &optional(&policy.team),
             &optional(&policy.contact),
-            &words::ago(updated_at),
+            &words::ago(*updated_at),
             updated_by,
         ]);
     }

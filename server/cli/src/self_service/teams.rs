@@ -79,7 +79,7 @@ fn ensembles_table(rows: &[EnsembleUsage]) -> String {
     for row in rows {
         table.add_row([
             row.ensemble.clone(),
-            words::state(&row.state),
+            words::usage_state(row.state),
             row.members.to_string(),
             Resource::Cpu.format(row.cpu_millicores),
             Resource::Memory.format(row.memory_bytes),

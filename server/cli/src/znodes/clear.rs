@@ -122,14 +122,11 @@ pub(crate) async fn clear(
         // The server would refuse only the batch that lacks an undo, after the earlier ones are
         // gone.
         if !args.without_undo
-            && let Some(reason) = plan
-                .body
-                .no_undo
-                .as_deref()
-                .filter(|reason| *reason != NoUndo::Ephemeral.into_str())
+            && let Some(reason) = plan.body.no_undo
+            && reason != NoUndo::Ephemeral
         {
             confirm(
-                &format!("this can't be undone: {}", reason.replace('_', " ")),
+                &format!("this can't be undone: {}", reason.into_str().replace('_', " ")),
                 "--without-undo",
             )?;
             body.without_undo = true;

@@ -10,8 +10,8 @@ use std::{
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::kubernetes::quantity::Quantity;
 use menagerie_wire::{
-    CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, Restore, SetZnodeAcl, SetZnodeQuota,
-    Stat, UndoZnodeChange, WriteZnode, Znode, ZnodeChangeResult,
+    CopyZnode, CreateZnode, DeleteZnode, JobState, NewRestore, Page, Restore, SetZnodeAcl,
+    SetZnodeQuota, Stat, UndoZnodeChange, WriteZnode, Znode, ZnodeChangeResult,
 };
 use serde::Serialize;
 
@@ -419,7 +419,7 @@ async fn restore(
             find_restore(client, &endpoint, |restore| restore.into == request.into.trim()).await?
         }
     };
-    while reply.body.state == "running" {
+    while reply.body.state == JobState::Running {
         let Restore { written, same, different, .. } = &reply.body;
         progress::set(format!(
             "Restoring: {written} znodes written, {} compared",
@@ -487,7 +487,7 @@ fn restore_warnings(restore: &Restore) -> String {
     ];
     warnings
         .into_iter()
-        .filter(|(applies, _)| *applies && restore.state == "done")
+        .filter(|(applies, _)| *applies && restore.state == JobState::Done)
         .map(|(_, text)| format!("\nwarning: {text}"))
         .collect()
 }

@@ -1,7 +1,7 @@
 //! Shows and changes an ensemble's backup schedule.
 
 use clap::Args;
-use menagerie_wire::BackupSchedule;
+use menagerie_wire::{BackupSchedule, ConfigSource};
 
 use crate::{
     Failure, Output,
@@ -78,7 +78,7 @@ fn describe(schedule: &BackupSchedule) -> String {
                 "combines the default with the schedule of an earlier ensemble of this name: every \
                  {hours} h, keeping {keep}\nchoose one with --use-earlier or --reset"
             ),
-            None if status.source == "file" => "from the configuration file".to_owned(),
+            None if status.source == ConfigSource::File => "from the configuration file".to_owned(),
             _ => format!(
                 "set for this ensemble; the default is every {} h, keeping {}",
                 status.default_every_hours, status.default_keep

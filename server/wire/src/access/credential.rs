@@ -1,6 +1,6 @@
 //! The credentials that Menagerie uses to connect to ensembles.
 
-use menagerie_model::access;
+use menagerie_model::access::{self, Scheme, Verb};
 use menagerie_view::access::credential::CredentialRow;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,8 @@ use utoipa::ToSchema;
 pub struct Credential {
     pub id: String,
     /// `digest`, `sasl`, `tls`, or `super`: the ensemble's own super-user.
-    pub kind: &'static str,
+    #[schema(value_type = String)]
+    pub kind: Scheme,
     /// The user name in ZooKeeper.
     pub name: String,
     /// The ensembles it applies to: `*`, `cluster`, `cluster/namespace` or
@@ -30,7 +31,8 @@ pub struct Credential {
     pub scope: String,
     /// The verb that a user needs on the ensemble to use the credential: `znode_read`,
     /// `znode_write` or `admin`.
-    pub used_for: &'static str,
+    #[schema(value_type = String)]
+    pub used_for: Verb,
     /// Ensembles in its scope that appeared after it was added. It isn't used for them until
     /// `confirmCredential`.
     pub unconfirmed: Vec<String>,
@@ -42,10 +44,10 @@ impl From<CredentialRow> for Credential {
         let unconfirmed = row.unconfirmed.iter().map(ToString::to_string).collect();
         Self {
             id: id.0,
-            kind: scheme.into_str(),
+            kind: scheme,
             name: user,
             scope: scope.to_string(),
-            used_for: verb.into_str(),
+            used_for: verb,
             unconfirmed,
         }
     }

@@ -1,6 +1,6 @@
 //! Rules that grant roles to OIDC groups.
 
-use menagerie_model::access;
+use menagerie_model::access::{self, Role};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -21,7 +21,8 @@ pub struct GroupRule {
     /// The group's name at the identity provider. `*` matches all OIDC users.
     pub group: String,
     /// `viewer`, `editor`, `operator`, `approver`, `admin` or `auditor`.
-    pub role: String,
+    #[schema(value_type = String)]
+    pub role: Role,
     /// `*`, `cluster`, `cluster/namespace` or `cluster/namespace/ensemble`.
     pub scope: String,
     /// Whether the rule is enforced. If not, its effect is only previewed.
@@ -31,13 +32,7 @@ pub struct GroupRule {
 impl From<access::GroupRule> for GroupRule {
     fn from(rule: access::GroupRule) -> Self {
         let access::GroupRule { id, group, binding, enforced: in_force, .. } = rule;
-        Self {
-            id: id.0,
-            group,
-            role: binding.role.into_str().into(),
-            scope: binding.scope.to_string(),
-            in_force,
-        }
+        Self { id: id.0, group, role: binding.role, scope: binding.scope.to_string(), in_force }
     }
 }
 

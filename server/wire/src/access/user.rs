@@ -1,13 +1,15 @@
 //! Accounts, passwords and sessions.
 
-use menagerie_model::access::AccountRow;
-use menagerie_view::access::account::SessionRow;
-use menagerie_view::access::email::{EmailForm, EmailSettings};
+use menagerie_model::access::{AccountKind, AccountRow};
+use menagerie_view::access::{
+    account::SessionRow,
+    email::{EmailForm, EmailSettings},
+};
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::Binding;
+use crate::{Binding, Time};
 
 /// A user or a service account.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -30,21 +32,22 @@ pub struct Account {
     pub id: String,
     pub name: String,
     /// `person` or `service`.
-    pub kind: String,
+    #[schema(value_type = String)]
+    pub kind: AccountKind,
     pub bindings: Vec<Binding>,
     pub disabled: bool,
-    #[schema(format = DateTime)]
-    pub seen_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub seen_at: Option<Time>,
 }
 
 impl From<AccountRow> for Account {
     fn from(row: AccountRow) -> Self {
         let bindings = row.bindings.into_iter().map(Binding::from).collect();
-        let seen_at = row.seen_at.map(|at| at.rfc3339());
+        let seen_at = row.seen_at.map(Time::from);
         Self {
             id: row.id.0,
             name: row.name,
-            kind: row.kind.into_str().into(),
+            kind: row.kind,
             bindings,
             disabled: row.disabled_at.is_some(),
             seen_at,
@@ -89,11 +92,11 @@ pub struct NewAccount {
 pub struct Session {
     /// An identifier for ending the session. It cannot be used to authenticate.
     pub key: String,
-    #[schema(format = DateTime)]
-    pub started_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub started_at: Time,
     /// When the session expires if it stays idle.
-    #[schema(format = DateTime)]
-    pub expires_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub expires_at: Time,
     /// The IP address that the user signed in from.
     pub origin: String,
     /// Whether this is the caller's current session.
@@ -102,8 +105,8 @@ pub struct Session {
 
 impl From<SessionRow> for Session {
     fn from(row: SessionRow) -> Self {
-        let started_at = row.started_at.rfc3339();
-        let expires_at = row.expires_at.rfc3339();
+        let started_at = row.started_at.into();
+        let expires_at = row.expires_at.into();
         Self { key: row.key, started_at, expires_at, origin: row.origin, own: row.is_own }
     }
 }

@@ -1,14 +1,14 @@
 //! Plans, with their guards, steps and diffs.
 
 use menagerie_model::{
-    actions::intent::Intent,
-    plan::{self, DiffLine, Guard, PlannedStep, Write},
-    self_service::policy::{self, Timing},
+    actions::{ActionKind, intent::Intent},
+    plan::{self, DiffLine, Guard, GuardOutcome, PlanVerdict, PlannedStep, Write},
+    self_service::policy::{self, CheckResult, Timing},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{ensemble::member::variant_name, language::messages};
+use crate::{Time, language::messages};
 
 /// A preview of a change.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -39,9 +39,11 @@ pub struct Plan {
     /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`,
     /// `replace`, `expand_volumes`, `adopt`, `undo_adoption`, `restore`, `recover`, `stop`, `start`
     /// or `delete`.
-    pub action: String,
+    #[schema(value_type = String)]
+    pub action: ActionKind,
     /// `allowed`, `warned` or `blocked`.
-    pub verdict: String,
+    #[schema(value_type = String)]
+    pub verdict: PlanVerdict,
     pub guards: Vec<GuardResult>,
     /// The warnings that name a loss. If there is one, the change starts only with `fingerprint`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -54,12 +56,12 @@ pub struct Plan {
     pub values_to_deploy: Option<String>,
     /// For a restore to a time: that time as it was understood, in UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    pub restores_to: Option<String>,
+    #[schema(value_type = Option<String>, nullable = false, format = DateTime)]
+    pub restores_to: Option<Time>,
     /// Send it back as `plan` to apply only this exact plan.
     pub fingerprint: String,
-    #[schema(format = DateTime)]
-    pub planned_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub planned_at: Time,
     /// The last successful run of the same action on this ensemble.
     pub last_time: Option<LastRun>,
     /// Absent if no policy covers the ensemble. A refusal is also among the guards.
@@ -76,8 +78,8 @@ pub struct Plan {
 )]
 #[schema(as = LastTime)]
 pub struct LastRun {
-    #[schema(format = DateTime)]
-    pub ended_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub ended_at: Time,
     /// The duration in seconds.
     pub took_s: u32,
     /// The longest time without a leader, if measured. No clients are served during that time.
@@ -87,7 +89,7 @@ pub struct LastRun {
 impl From<plan::LastRun> for LastRun {
     fn from(last: plan::LastRun) -> Self {
         Self {
-            ended_at: last.ended_at.rfc3339(),
+            ended_at: last.ended_at.into(),
             took_s: last.took_s,
             longest_leaderless_ms: last.longest_leaderless_ms,
         }
@@ -97,11 +99,11 @@ impl From<plan::LastRun> for LastRun {
 impl From<plan::Plan> for Plan {
     fn from(plan: plan::Plan) -> Self {
         Self {
-            action: plan.intent.action().into_str().into(),
-            verdict: variant_name(&plan.verdict),
+            action: plan.intent.action(),
+            verdict: plan.verdict,
             values_to_deploy: plan.values_to_deploy(),
             restores_to: if let Intent::Restore { at, zxid: None, .. } = plan.intent {
-                Some(at.rfc3339())
+                Some(at.into())
             } else {
                 None
             },
@@ -110,7 +112,7 @@ impl From<plan::Plan> for Plan {
             steps: plan.steps.into_iter().map(PlanStep::from).collect(),
             writes: plan.writes.into_iter().map(ObjectDiff::from).collect(),
             fingerprint: plan.fingerprint,
-            planned_at: plan.planned_at.rfc3339(),
+            planned_at: plan.planned_at.into(),
             last_time: plan.last.map(LastRun::from),
             policy: plan.policy.map(PolicyDecision::from),
             cluster: plan.ensemble.cluster,
@@ -126,7 +128,8 @@ impl From<plan::Plan> for Plan {
 #[schema(as = GuardSaid)]
 pub struct GuardResult {
     /// `blocks`, `warns` or `passes`.
-    pub outcome: String,
+    #[schema(value_type = String)]
+    pub outcome: GuardOutcome,
     pub fact: String,
     /// Why the result matters; empty if it is self-explanatory.
     pub note: String,
@@ -135,7 +138,7 @@ pub struct GuardResult {
 impl From<Guard> for GuardResult {
     fn from(guard: Guard) -> Self {
         Self {
-            outcome: variant_name(&guard.outcome),
+            outcome: guard.outcome,
             fact: (messages().plan.guard)(&guard.fact),
             note: (messages().plan.guard_note)(&guard.fact).unwrap_or_default(),
         }
@@ -164,23 +167,33 @@ pub struct PolicyDecision {
     pub needs_approval: bool,
     /// `open` if windows and freezes allow a start now, `waits` if they do at `opensAt`, or
     /// `no_opening` if not within a year.
-    pub timing: String,
-    #[schema(format = DateTime)]
-    pub opens_at: Option<String>,
+    #[schema(value_type = String)]
+    pub timing: PolicyTiming,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub opens_at: Option<Time>,
     /// Strictest first.
     pub checks: Vec<PolicyCheck>,
+}
+
+/// When windows and freezes allow a start.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PolicyTiming {
+    Open,
+    Waits,
+    NoOpening,
 }
 
 impl From<policy::PolicyDecision> for PolicyDecision {
     fn from(decision: policy::PolicyDecision) -> Self {
         let (timing, opens_at) = match decision.timing() {
-            Timing::Open => ("open", None),
-            Timing::WaitsUntil(at) => ("waits", Some(at.rfc3339())),
-            Timing::NoOpening => ("no_opening", None),
+            Timing::Open => (PolicyTiming::Open, None),
+            Timing::WaitsUntil(at) => (PolicyTiming::Waits, Some(at.into())),
+            Timing::NoOpening => (PolicyTiming::NoOpening, None),
         };
         Self {
             needs_approval: decision.needs_approval(),
-            timing: timing.into(),
+            timing,
             opens_at,
             checks: decision.checks.into_iter().map(PolicyCheck::from).collect(),
         }
@@ -209,7 +222,8 @@ pub struct PolicyCheck {
     /// couldn't be loaded.
     pub rule: String,
     /// `refuses`, `needs_approval`, `waits` or `passes`.
-    pub result: String,
+    #[schema(value_type = String)]
+    pub result: CheckResult,
     pub fact: String,
     /// What is allowed instead, and whom to ask; empty if the check passes.
     pub note: String,
@@ -220,7 +234,7 @@ impl From<policy::PolicyCheck> for PolicyCheck {
         Self {
             scope: check.scope.to_string(),
             rule: check.fact.into_str().into(),
-            result: variant_name(&check.result),
+            result: check.result,
             fact: (messages().policy.check)(&check),
             note: (messages().policy.check_note)(&check).unwrap_or_default(),
             contact: check.contact,

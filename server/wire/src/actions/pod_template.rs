@@ -1,10 +1,11 @@
 //! An ensemble's pod template.
 
+use menagerie_model::actions::pod_template::{PodKey, ReadOnlyReason};
 use menagerie_view::actions::{pages::PodTemplatePage, pod_template::CurrentPodField};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::ensemble::member::variant_name;
+use crate::Time;
 
 /// An ensemble's current pod template.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -28,8 +29,8 @@ pub struct PodTemplate {
     pub volume_size: Option<String>,
     /// The storage class of each volume (read-only).
     pub storage_class: Option<String>,
-    #[schema(format = DateTime)]
-    pub read_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub read_at: Time,
 }
 
 /// A field of the pod template.
@@ -41,12 +42,13 @@ pub struct PodField {
     /// `annotations`, `logLevel`, `logFormat`, `jvmOptions`, `nodeAffinity`, `zoneSpread`,
     /// `cpuLimit`, `imagePullSecrets`, `priorityClass`, `serviceAccount`, `readOnlyRoot` or
     /// `probeType`; for OpenSaola also `logCollection`, `livenessProbe` or `readinessProbe`.
-    #[schema(example = "heapMb")]
-    pub key: String,
+    #[schema(value_type = String, example = "heapMb")]
+    pub key: PodKey,
     /// The value, with one entry per line for lists; `null` if unset.
     pub value: Option<String>,
     /// Why the field cannot be changed; `null` if it can.
-    pub refused: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub refused: Option<ReadOnlyReason>,
 }
 
 impl From<PodTemplatePage> for PodTemplate {
@@ -56,17 +58,13 @@ impl From<PodTemplatePage> for PodTemplate {
             items: page.fields.into_iter().map(PodField::from).collect(),
             volume_size: page.volume.size,
             storage_class: page.volume.storage_class,
-            read_at: page.read_at.rfc3339(),
+            read_at: page.read_at.into(),
         }
     }
 }
 
 impl From<CurrentPodField> for PodField {
     fn from(field: CurrentPodField) -> Self {
-        Self {
-            key: field.key.into_str().into(),
-            value: field.value,
-            refused: field.read_only_reason.map(|reason| variant_name(&reason)),
-        }
+        Self { key: field.key, value: field.value, refused: field.read_only_reason }
     }
 }

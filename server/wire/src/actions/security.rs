@@ -8,6 +8,8 @@ use menagerie_view::actions::security::{SecurityOverview, form::SecurityForm};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::Time;
+
 /// An ensemble's TLS and SASL.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
@@ -32,7 +34,8 @@ pub struct Security {
     /// `off`, `menagerie`, `secret/NAME`, `issuer/NAME` or `cluster-issuer/NAME`.
     pub tls: String,
     /// RFC 3339. Null without TLS, or if the certificate can't be read.
-    pub certificate_expires_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub certificate_expires_at: Option<Time>,
     /// Whether the plaintext client port is open.
     pub plaintext: bool,
     /// The addresses of the sessions on that port. Null unless it is open beside the TLS port, you
@@ -112,7 +115,7 @@ impl Security {
         let clients = overview.plaintext_clients.filter(|clients| clients.unreachable.is_empty());
         Self {
             tls: security.certificate_source().map_or_else(|| "off".into(), ToString::to_string),
-            certificate_expires_at: overview.certificate_expires_at.map(|at| at.rfc3339()),
+            certificate_expires_at: overview.certificate_expires_at.map(Time::from),
             plaintext: security.allows_plaintext(),
             plaintext_clients: clients.and_then(|clients| {
                 clients

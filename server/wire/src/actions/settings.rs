@@ -1,11 +1,11 @@
 //! An ensemble's ZooKeeper settings.
 
-use menagerie_model::actions::settings::SettingEffect;
+use menagerie_model::actions::settings::{SettingEffect, SettingUnit};
 use menagerie_view::actions::{pages::ConfigurePage, settings::CurrentSetting};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::ensemble::member::variant_name;
+use crate::Time;
 
 /// An ensemble's current settings.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -31,8 +31,8 @@ pub struct Settings {
     #[schema(example = "ConfigMap zk-orders-start")]
     pub object: Option<String>,
     pub items: Vec<Setting>,
-    #[schema(format = DateTime)]
-    pub read_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub read_at: Time,
 }
 
 /// A ZooKeeper setting.
@@ -58,8 +58,8 @@ pub struct Setting {
     /// The value that applies if unset; `null` if members cannot start without the setting.
     pub default: Option<String>,
     /// The value's unit.
-    #[schema(example = "ticks")]
-    pub unit: String,
+    #[schema(value_type = String, example = "ticks")]
+    pub unit: SettingUnit,
     /// The minimum value; `null` for text.
     pub least: Option<u32>,
     /// The maximum value; `null` for text.
@@ -72,7 +72,7 @@ pub struct Setting {
 impl From<ConfigurePage> for Settings {
     fn from(page: ConfigurePage) -> Self {
         let items = page.settings.into_iter().map(Setting::from).collect();
-        Self { object: page.object, items, read_at: page.read_at.rfc3339() }
+        Self { object: page.object, items, read_at: page.read_at.into() }
     }
 }
 
@@ -82,7 +82,7 @@ impl From<CurrentSetting> for Setting {
             key: setting.key.key().into(),
             value: setting.value,
             default: setting.default,
-            unit: variant_name(&setting.key.setting().unit),
+            unit: setting.key.setting().unit,
             least: setting.bounds.map(|(min, _)| min),
             most: setting.bounds.map(|(_, max)| max),
             changeable: setting.effect == SettingEffect::Restart,

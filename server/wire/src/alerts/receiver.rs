@@ -1,11 +1,14 @@
 //! Receivers, their allowed hosts, and deliveries to them.
 
-use menagerie_model::alerts::{self, receiver};
+use menagerie_model::alerts::{
+    self, Severity,
+    receiver::{self, ReceiverKind, Topic},
+};
 use menagerie_view::alerts::{page, receiver as view, receiver::ReceiverForm};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::language::messages;
+use crate::{Time, language::messages};
 
 /// A receiver of alerts and events. Its URL and secret are never returned.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -26,16 +29,19 @@ use crate::language::messages;
 pub struct Receiver {
     pub name: String,
     /// `webhook`, `slack`, `dingtalk`, `feishu`, `wecom`, `teams`, `alertmanager` or `email`.
-    pub kind: String,
+    #[schema(value_type = String)]
+    pub kind: ReceiverKind,
     /// The scopes that it receives alerts for; empty for all.
     pub ensembles: Vec<String>,
     pub labels: String,
     /// The minimum severity that it receives.
-    pub severity: String,
+    #[schema(value_type = String)]
+    pub severity: Severity,
     /// A description of the quiet hours, during which warnings are deferred.
     pub quiet: Option<String>,
     /// Any of `alerts`, `requests`, `operations` and `audit`.
-    pub topics: Vec<String>,
+    #[schema(value_type = Vec<String>)]
+    pub topics: Vec<Topic>,
     /// The URL's host, or the recipients of e-mail; null for a receiver from the configuration
     /// file.
     pub host: Option<String>,
@@ -48,14 +54,12 @@ pub struct Receiver {
 
 impl From<page::Receiver> for Receiver {
     fn from(receiver: page::Receiver) -> Self {
-        let topics: Vec<String> =
-            receiver.topics.iter().map(|topic| topic.into_str().into()).collect();
         let settings = receiver.host.is_some().then(|| {
             let ReceiverForm { scope, kind, severity, labels, language, .. } = receiver.to_form();
             ReceiverSettings {
                 scope,
                 kind,
-                topics: topics.clone(),
+                topics: receiver.topics.iter().map(|topic| topic.into_str().into()).collect(),
                 severity,
                 labels,
                 language,
@@ -66,12 +70,12 @@ impl From<page::Receiver> for Receiver {
         });
         Self {
             name: receiver.name,
-            kind: receiver.kind.as_str().into(),
+            kind: receiver.kind,
             ensembles: receiver.ensembles.into_iter().map(Into::into).collect(),
             labels: receiver.labels.into(),
-            severity: receiver.severity.into_str().into(),
+            severity: receiver.severity,
             quiet: receiver.quiet,
-            topics,
+            topics: receiver.topics.into_iter().collect(),
             host: receiver.host,
             failure: receiver.error.map(messages().alerts.delivery_error),
             settings,
@@ -208,8 +212,8 @@ pub struct Delivery {
     pub id: String,
     pub receiver: String,
     /// The time of the last attempt.
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     pub attempts: u32,
     /// The number of alerts in the notification; 0 for a test or an event.
     pub alerts: u32,
@@ -226,7 +230,7 @@ impl From<alerts::Delivery> for Delivery {
         Self {
             id,
             receiver,
-            at: at.rfc3339(),
+            at: at.into(),
             attempts,
             alerts,
             event,

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_model::backups::{exact, past};
+use menagerie_model::backups::{
+    exact::{self, Application, BackupCause, Ownership},
+    past,
+};
 use menagerie_view::backups::{
     page, past as view,
     past::{PastData, PastPage},
@@ -10,7 +13,7 @@ use menagerie_view::backups::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::SessionClient;
+use crate::{JobState, SessionClient, Time};
 
 /// ZooKeeper's own snapshot and transaction logs, up to one transaction.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -34,17 +37,20 @@ use crate::SessionClient;
 )]
 pub struct ExactBackup {
     /// The start time, which identifies the backup.
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// `running`, `done` or `failed`. It is done once the stored file was read back and replayed.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: JobState,
     /// `schedule`, `request`, `gap` after a restore or a gap in the logs, `restore` for the data
     /// that a restore or a recovery found, `found` if a scan of the store added it, or `upload`.
-    pub cause: String,
+    #[schema(value_type = String)]
+    pub cause: BackupCause,
     /// `own`, `earlier` if it is of a deleted ensemble of this name, or `assigned` if it was given
     /// to this one or uploaded for it.
     #[serde(default)]
-    pub ownership: String,
+    #[schema(value_type = String)]
+    pub ownership: Ownership,
     /// The pod that the files are from.
     pub member: Option<String>,
     /// The last transaction.
@@ -57,7 +63,8 @@ pub struct ExactBackup {
     /// compare with.
     pub matches_digest: Option<bool>,
     /// Those found in the tree: `bookkeeper`, `kafka`, `clickhouse`, `solr` or `hbase`.
-    pub applications: Vec<String>,
+    #[schema(value_type = Vec<String>)]
+    pub applications: Vec<Application>,
     /// Whether retention keeps it because the next backup was much smaller.
     pub precedes_drop: bool,
     /// Why it failed.
@@ -67,22 +74,17 @@ pub struct ExactBackup {
 impl From<exact::ExactBackup> for ExactBackup {
     fn from(backup: exact::ExactBackup) -> Self {
         Self {
-            at: backup.at.rfc3339(),
-            state: backup.state.into_str().into(),
-            cause: backup.cause.into_str().into(),
-            ownership: backup.ownership.into_str().into(),
+            at: backup.at.into(),
+            state: JobState::from(&backup.state),
+            cause: backup.cause,
+            ownership: backup.ownership,
             member: backup.is_done().then(|| backup.member.clone()),
             zxid: backup.is_done().then(|| backup.zxid.to_string()),
             znodes: backup.znodes,
             bytes: backup.bytes,
             encrypted: backup.is_encrypted,
             matches_digest: backup.matches_digest,
-            applications: backup
-                .contents
-                .applications
-                .iter()
-                .map(|application| application.into_str().into())
-                .collect(),
+            applications: backup.contents.applications.iter().copied().collect(),
             precedes_drop: backup.precedes_drop,
             error: backup.state.failure_reason().map(str::to_owned),
         }
@@ -101,10 +103,10 @@ impl From<exact::ExactBackup> for ExactBackup {
     })
 )]
 pub struct RestoreRange {
-    #[schema(format = DateTime)]
-    pub from: String,
-    #[schema(format = DateTime)]
-    pub until: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub from: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub until: Time,
     /// The last shipped transaction, which can be within the second `until`.
     #[serde(default, rename = "lastZxid")]
     pub last_zxid: String,
@@ -117,8 +119,8 @@ pub struct RestoreRange {
 impl From<page::RestoreRange> for RestoreRange {
     fn from(range: page::RestoreRange) -> Self {
         Self {
-            from: range.from.rfc3339(),
-            until: range.until.rfc3339(),
+            from: range.from.into(),
+            until: range.until.into(),
             last_zxid: range.last_zxid.to_string(),
             open: range.is_open,
             error: range.error,
@@ -147,8 +149,8 @@ impl From<page::RestoreRange> for RestoreRange {
 )]
 pub struct PastZnode {
     pub path: String,
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// The ensemble's last transaction before then.
     pub zxid: String,
     /// Null if the znode didn't exist.
@@ -163,11 +165,11 @@ pub struct PastZnode {
     #[serde(default)]
     pub clients: BTreeMap<String, SessionClient>,
     /// The time from which `writes` is complete.
-    #[schema(format = DateTime)]
-    pub writes_since: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub writes_since: Time,
     /// The `at` that gives earlier writes, if the logs cover it.
-    #[schema(format = DateTime)]
-    pub earlier: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub earlier: Option<Time>,
     /// The last ten series of changes to the znode and those below it, newest first. Only for
     /// administrators.
     #[serde(default)]
@@ -194,10 +196,10 @@ pub struct ChangeSeries {
     pub session: String,
     /// The zxid to restore to, to leave out the whole series.
     pub before: String,
-    #[schema(format = DateTime)]
-    pub began_at: String,
-    #[schema(format = DateTime)]
-    pub ended_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub began_at: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub ended_at: Time,
     pub changes: u64,
     /// How many of the changes are deletions.
     pub deletes: u64,
@@ -210,8 +212,8 @@ impl From<past::ChangeSeries> for ChangeSeries {
         Self {
             session,
             before: before.to_string(),
-            began_at: began_at.rfc3339(),
-            ended_at: ended_at.rfc3339(),
+            began_at: began_at.into(),
+            ended_at: ended_at.into(),
             changes,
             deletes,
         }
@@ -222,7 +224,7 @@ impl From<PastPage> for PastZnode {
     fn from(page: PastPage) -> Self {
         Self {
             path: page.path.into(),
-            at: page.at.rfc3339(),
+            at: page.at.into(),
             zxid: page.zxid.to_string(),
             version: page.version.map(PastVersion::from),
             children: page.children,
@@ -233,8 +235,8 @@ impl From<PastPage> for PastZnode {
                 .into_iter()
                 .map(|(session, client)| (session, client.into()))
                 .collect(),
-            writes_since: page.writes_since.rfc3339(),
-            earlier: page.earlier.map(|at| at.rfc3339()),
+            writes_since: page.writes_since.into(),
+            earlier: page.earlier.map(Time::from),
             series: page.series.into_iter().map(ChangeSeries::from).collect(),
             next_segment_seconds: page.next_segment_s,
         }
@@ -295,8 +297,8 @@ impl From<view::PastComparison> for PastComparison {
 pub struct PastWrite {
     pub zxid: String,
     /// On the leader's clock.
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// Null if ZooKeeper itself deleted the znode.
     pub session: Option<String>,
     /// Null if the write created the znode.
@@ -309,7 +311,7 @@ impl From<view::PastWrite> for PastWrite {
     fn from(view::PastWrite { zxid, at, session, before, after, .. }: view::PastWrite) -> Self {
         Self {
             zxid: zxid.to_string(),
-            at: at.rfc3339(),
+            at: at.into(),
             session,
             before: before.map(Into::into),
             after: after.map(Into::into),

@@ -1,10 +1,10 @@
 //! Rehearsals of restores, and their schedule.
 
-use menagerie_model::rehearsal as model;
+use menagerie_model::rehearsal::{self as model, RehearsalStage};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::RequestCause;
+use crate::{RequestCause, Time};
 
 /// A restore into a temporary ensemble, which is then removed.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -25,21 +25,23 @@ use crate::RequestCause;
     })
 )]
 pub struct Rehearsal {
-    #[schema(format = DateTime)]
-    pub began_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub began_at: Time,
     /// The account whose permissions it uses.
     pub requested_by: String,
     /// The temporary ensemble, as `cluster/namespace/name`.
     pub into: String,
     /// `running`, `proven` or `failed`. It is known before the temporary ensemble is removed.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: RehearsalState,
     /// `create`, `restore`, `remove` or `ended`.
-    pub stage: String,
+    #[schema(value_type = String)]
+    pub stage: RehearsalStage,
     /// The restore, or before that the creation.
     pub operation: Option<String>,
     /// The moment that was restored, if it is proven.
-    #[schema(format = DateTime)]
-    pub point: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub point: Option<Time>,
     /// How long the proven restore took.
     pub duration_ms: Option<u64>,
     /// Why an operation couldn't start. Null if one has failed.
@@ -50,21 +52,30 @@ pub struct Rehearsal {
     pub has_leftovers: bool,
 }
 
+/// What a rehearsal has shown so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RehearsalState {
+    Running,
+    Proven,
+    Failed,
+}
+
 impl From<model::Rehearsal> for Rehearsal {
     fn from(rehearsal: model::Rehearsal) -> Self {
         let state = match rehearsal.proof {
-            Some(_) => "proven",
-            None if rehearsal.has_failed() => "failed",
-            None => "running",
+            Some(_) => RehearsalState::Proven,
+            None if rehearsal.has_failed() => RehearsalState::Failed,
+            None => RehearsalState::Running,
         };
         Self {
-            began_at: rehearsal.began_at.rfc3339(),
+            began_at: rehearsal.began_at.into(),
             requested_by: rehearsal.requested_by,
             into: rehearsal.target.to_string(),
-            state: state.into(),
-            stage: rehearsal.stage.into_str().into(),
+            state,
+            stage: rehearsal.stage,
             operation: rehearsal.operation.map(|id| id.0),
-            point: rehearsal.proof.map(|proof| proof.point.rfc3339()),
+            point: rehearsal.proof.map(|proof| proof.point.into()),
             duration_ms: rehearsal.proof.map(|proof| proof.duration_ms),
             failure: rehearsal.failure.map(Into::into),
             delay: rehearsal.delay.map(Into::into),
@@ -114,8 +125,8 @@ pub struct RehearsalSchedule {
     /// The account whose permissions the rehearsals use. If a token has set the schedule, they also
     /// need that token.
     pub set_by: Option<String>,
-    #[schema(format = DateTime)]
-    pub due_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub due_at: Option<Time>,
 }
 
 impl From<Option<model::RehearsalSchedule>> for RehearsalSchedule {
@@ -124,7 +135,7 @@ impl From<Option<model::RehearsalSchedule>> for RehearsalSchedule {
             every_days: Some(schedule.every_days),
             namespace: Some(schedule.namespace),
             set_by: Some(schedule.set_by),
-            due_at: Some(schedule.due_at.rfc3339()),
+            due_at: Some(schedule.due_at.into()),
         })
     }
 }

@@ -5,6 +5,8 @@ use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::ConfigSource;
+
 /// How often an ensemble is backed up, and how many backups are kept. A response can be sent back
 /// unchanged.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -37,7 +39,8 @@ pub struct BackupSchedule {
 pub struct BackupScheduleStatus {
     /// `file` for the default from the configuration file, or `console` if the schedule was set for
     /// this ensemble.
-    pub source: String,
+    #[schema(value_type = String)]
+    pub source: ConfigSource,
     /// The interval in the configuration file.
     pub default_every_hours: u32,
     /// The retention in the configuration file.
@@ -58,7 +61,11 @@ pub struct BackupScheduleStatus {
 impl From<SchedulePlan> for BackupSchedule {
     fn from(SchedulePlan { settings, deletes }: SchedulePlan) -> Self {
         let status = BackupScheduleStatus {
-            source: if settings.custom.is_some() { "console" } else { "file" }.into(),
+            source: if settings.custom.is_some() {
+                ConfigSource::Console
+            } else {
+                ConfigSource::File
+            },
             default_every_hours: settings.default.every_hours.into(),
             default_keep: settings.default.keep.into(),
             earlier_every_hours: settings.earlier.map(|earlier| earlier.every_hours.into()),

@@ -5,6 +5,8 @@ use menagerie_view::backups::stored as view;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::{JobState, Time};
+
 /// The backups of the deleted ensembles of one name, exact and portable.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(
@@ -22,8 +24,8 @@ pub struct EarlierBackups {
     pub ensemble: String,
     pub count: u64,
     pub bytes: u64,
-    #[schema(format = DateTime)]
-    pub newest: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub newest: Time,
     /// Whether another ensemble has the name now.
     pub recreated: bool,
     /// Whether its deletion isn't proven, because Menagerie doesn't watch or can't reach the place
@@ -40,7 +42,7 @@ impl From<view::EarlierBackups> for EarlierBackups {
             ensemble: name.to_string(),
             count,
             bytes,
-            newest: newest.rfc3339(),
+            newest: newest.into(),
             recreated: is_recreated,
             may_still_run,
         }
@@ -90,10 +92,11 @@ pub struct NewStoreScan {
 )]
 pub struct StoreScan {
     pub scope: String,
-    #[schema(format = DateTime)]
-    pub began_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub began_at: Time,
     /// `running`, `done` or `failed`.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: JobState,
     /// The backups that were verified and added.
     pub backups: u64,
     /// The log segments that were verified and added.
@@ -113,8 +116,8 @@ impl From<stored::StoreScan> for StoreScan {
         let error = state.failure_reason().map(str::to_owned);
         Self {
             scope: scope.to_string(),
-            began_at: began_at.rfc3339(),
-            state: state.into_str().into(),
+            began_at: began_at.into(),
+            state: JobState::from(&state),
             backups,
             segments,
             skipped,

@@ -6,6 +6,17 @@ use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+/// Where a cluster or a backup schedule is configured.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ConfigSource {
+    File,
+    Console,
+    /// Any other word. A request can send a status back, and the server ignores it.
+    #[serde(other)]
+    Other,
+}
+
 /// The connection to a cluster, without its token. See `listClusters` for its status.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
@@ -22,7 +33,8 @@ pub struct ClusterConnection {
     pub name: String,
     /// `console`, or `file` for a cluster of the configuration file, which is read-only and shows
     /// neither server nor authority.
-    pub source: String,
+    #[schema(value_type = String)]
+    pub source: ConfigSource,
     pub server: String,
     pub certificate_authority: String,
     /// The only namespace that is watched; empty for all.
@@ -33,14 +45,18 @@ impl From<model::ClusterConnection> for ClusterConnection {
     fn from(
         model::ClusterConnection { name, server, certificate_authority, namespace }: model::ClusterConnection,
     ) -> Self {
-        Self { name, source: "console".into(), server, certificate_authority, namespace }
+        Self { name, source: ConfigSource::Console, server, certificate_authority, namespace }
     }
 }
 
 impl From<ConnectionRow> for ClusterConnection {
     fn from(row: ConnectionRow) -> Self {
         let connection = Self::from(row.connection);
-        if row.is_from_file { Self { source: "file".into(), ..connection } } else { connection }
+        if row.is_from_file {
+            Self { source: ConfigSource::File, ..connection }
+        } else {
+            connection
+        }
     }
 }
 

@@ -5,6 +5,8 @@ use menagerie_view::ensemble::client::ClientSession;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::Time;
+
 /// A ZooKeeper client session.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
@@ -39,8 +41,8 @@ pub struct Client {
     pub address: String,
     /// The session timeout.
     pub timeout_ms: u32,
-    #[schema(format = DateTime)]
-    pub since: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub since: Option<Time>,
     /// The number of requests since the client connected.
     pub requests: u64,
     /// Requests per second between the last two readings, pings included.
@@ -82,7 +84,7 @@ impl From<ClientSession> for Client {
             member: session.member,
             address: session.address,
             timeout_ms: session.timeout_ms,
-            since: session.since.map(|since| since.rfc3339()),
+            since: session.since.map(Time::from),
             requests: session.requests,
             rate: session.rate,
             write_rate: session.write_rate,

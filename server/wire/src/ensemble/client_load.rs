@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::client::Client;
+use crate::Time;
 
 /// The current load by workload and by top-level path.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -47,16 +48,16 @@ pub struct ClientLoad {
     /// The pods of members that list their watches only with `countWatches`.
     pub crowded_members: Vec<String>,
     /// When they last did, if the sessions' numbers are from then.
-    #[schema(format = DateTime)]
-    pub watches_counted_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub watches_counted_at: Option<Time>,
     /// How long the slowest of them took for that.
     pub watches_count_ms: Option<u64>,
     /// The pods of members that couldn't list their watches.
     pub unlisted_watches: Vec<String>,
     /// The pods of members that couldn't list their sessions.
     pub unreachable: Vec<String>,
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
 }
 
 /// The sums over some sessions. A sum is null if one of its parts is unknown.
@@ -175,11 +176,11 @@ impl From<view::ClientLoad> for ClientLoad {
             paths: load.paths.map(|paths| paths.into_iter().map(PathLoad::from).collect()),
             watches: watches.total,
             crowded_members: watches.crowded.into_iter().map(|(pod, _)| pod).collect(),
-            watches_counted_at: watches.counted.map(|count| count.at.rfc3339()),
+            watches_counted_at: watches.counted.map(|count| count.at.into()),
             watches_count_ms: watches.counted.map(|count| count.took_ms),
             unlisted_watches: watches.unlisted,
             unreachable: load.unreachable,
-            at: load.at.rfc3339(),
+            at: load.at.into(),
         }
     }
 }

@@ -2,15 +2,18 @@
 
 use menagerie_model::{
     Timestamp,
-    actions::remedy,
-    ensemble::{explanation, finding::Finding},
+    actions::{ActionKind, remedy},
+    ensemble::{
+        explanation::{self, ClueSource},
+        finding::Finding,
+    },
     error::AppError,
 };
 use menagerie_view::ensemble::report::Report;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::language::messages;
+use crate::{Time, language::messages};
 
 /// The cause of a finding, its evidence, and what the caller can do.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
@@ -79,9 +82,10 @@ pub struct Clue {
     /// The member's `myid`.
     pub member: u16,
     /// `log`, `event`, `pod`, `file`, `poll`, `comparison`, `znode` or `client`.
-    pub source: String,
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String)]
+    pub source: ClueSource,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// Null for a log line, a path or a client that the caller may not read.
     pub text: Option<String>,
 }
@@ -89,12 +93,7 @@ pub struct Clue {
 impl From<&explanation::Clue> for Clue {
     fn from(clue: &explanation::Clue) -> Self {
         let text = Some(clue.text.clone()).filter(|text| !text.is_empty());
-        Self {
-            member: clue.myid,
-            source: clue.source.into_str().into(),
-            at: clue.at.rfc3339(),
-            text,
-        }
+        Self { member: clue.myid, source: clue.source, at: clue.at.into(), text }
     }
 }
 
@@ -111,7 +110,8 @@ impl From<&explanation::Clue> for Clue {
 pub struct Remedy {
     pub label: String,
     /// As in the ensemble's `actions`.
-    pub action: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub action: Option<ActionKind>,
     /// The `myid` of the member, if the action is for one.
     pub member: Option<u16>,
     /// Lines for a POSIX shell.
@@ -123,7 +123,7 @@ impl From<&remedy::Remedy> for Remedy {
         use menagerie_model::actions::remedy::Remedy::{Command, ReplaceMember, RestartMember};
         Self {
             label: (messages().finding.remedy)(remedy),
-            action: remedy.action().map(|action| action.into_str().into()),
+            action: remedy.action(),
             member: if let RestartMember(myid) | ReplaceMember(myid) = remedy {
                 Some(*myid)
             } else {

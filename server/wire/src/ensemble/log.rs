@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_model::ensemble::log;
+use menagerie_model::ensemble::log::{self, LogLevel};
 use menagerie_view::ensemble::logs::LogPage;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::language::messages;
+use crate::{Time, language::messages};
 
 /// A page of log entries.
 #[derive(Serialize, ToSchema)]
@@ -34,13 +34,14 @@ pub struct Logs {
     })
 )]
 pub struct LogEntry {
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     pub pod: String,
     /// Whether the entry is from before the container's last restart.
     pub previous: bool,
     /// `debug`, `info`, `warn` or `error`.
-    pub level: String,
+    #[schema(value_type = String)]
+    pub level: LogLevel,
     pub text: String,
     /// The meaning of a recognised line, and the recommended action.
     pub explanation: Option<String>,
@@ -63,10 +64,10 @@ impl From<log::LogEntry> for LogEntry {
             .as_ref()
             .map(|known_line| (messages().logs.explain)(entry.myid, known_line));
         Self {
-            at: entry.at().rfc3339(),
+            at: entry.at().into(),
             pod: entry.pod,
             previous: entry.previous,
-            level: entry.level.into_str().into(),
+            level: entry.level,
             text: entry.text,
             explanation,
         }

@@ -4,6 +4,8 @@ use menagerie_view::ensemble::manifest;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::Time;
+
 /// One of an ensemble's Kubernetes objects, without passwords, environment variable values or
 /// managed fields.
 #[derive(Serialize, ToSchema)]
@@ -28,8 +30,8 @@ pub struct Manifest {
     pub resource_version: String,
     /// The object as YAML.
     pub yaml: String,
-    #[schema(format = DateTime)]
-    pub read_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub read_at: Time,
 }
 
 impl From<manifest::Manifest> for Manifest {
@@ -40,7 +42,7 @@ impl From<manifest::Manifest> for Manifest {
             name: manifest.object.name,
             resource_version: manifest.resource_version,
             yaml: manifest.yaml,
-            read_at: manifest.read_at.rfc3339(),
+            read_at: manifest.read_at.into(),
         }
     }
 }

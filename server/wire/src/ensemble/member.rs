@@ -1,8 +1,10 @@
 //! The members of an ensemble.
 
-use menagerie_model::ensemble::member::PeerType;
+use menagerie_model::ensemble::member::{MemberState, PeerType, Source};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::Time;
 
 /// A ZooKeeper server in an ensemble. The values it reported are as of `askedAt`.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -37,8 +39,8 @@ pub struct Member {
     pub votes: bool,
     /// `leader`, `follower`, `observer`, `standalone`, `read_only`, `not_serving`, `starting`,
     /// `down`, `unknown` or `stopped`.
-    #[schema(example = "follower")]
-    pub state: String,
+    #[schema(value_type = String, example = "follower")]
+    pub state: MemberState,
     /// The number of transactions behind the leader; null if the epochs differ, because the
     /// difference is then meaningless.
     pub behind: Option<u32>,
@@ -50,10 +52,11 @@ pub struct Member {
     pub outstanding: Option<u64>,
     pub version: Option<String>,
     /// When the member last responded to a poll.
-    #[schema(format = DateTime)]
-    pub asked_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub asked_at: Option<Time>,
     /// How the member was polled: `srvr`, `mntr` or `admin_server`.
-    pub asked_by: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub asked_by: Option<Source>,
     pub node: Option<String>,
     /// The pod's Ready condition. It does not imply that the member is serving.
     pub ready: Option<bool>,
@@ -72,15 +75,15 @@ impl From<menagerie_model::Member> for Member {
         Self {
             myid: member.myid,
             votes: member.peer_type == PeerType::Participant,
-            state: variant_name(&member.state),
+            state: member.state,
             behind: member.behind,
             zxid: stats.map(|srvr| srvr.zxid.to_string()),
             latency_avg_ms: stats.map(|srvr| srvr.latency_avg_ms),
             connections: stats.map(|srvr| srvr.connections),
             outstanding: stats.map(|srvr| srvr.outstanding),
             version: stats.map(|srvr| srvr.version.clone()),
-            asked_at: srvr.map(|sample| sample.at.rfc3339()),
-            asked_by: srvr.map(|sample| variant_name(&sample.from)),
+            asked_at: srvr.map(|sample| sample.at.into()),
+            asked_by: srvr.map(|sample| sample.from),
             node: facts.and_then(|facts| facts.node.clone()),
             ready: facts.map(|facts| facts.ready),
             restarts: facts.map(|facts| facts.restarts),
@@ -89,13 +92,4 @@ impl From<menagerie_model::Member> for Member {
             pod: member.pod,
         }
     }
-}
-
-/// Returns the serde name of a unit variant, or an empty string if the value doesn't serialise to a
-/// string.
-pub fn variant_name(value: &impl Serialize) -> String {
-    serde_json::to_value(value)
-        .ok()
-        .and_then(|value| value.as_str().map(str::to_owned))
-        .unwrap_or_default()
 }

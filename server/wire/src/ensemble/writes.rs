@@ -7,7 +7,7 @@ use menagerie_view::ensemble::writes::{self as view, WriteSource, WritesPage};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::SessionClient;
+use crate::{SessionClient, Time};
 
 /// The writes at and below a path, by child, client and kind.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -29,14 +29,14 @@ use crate::SessionClient;
 )]
 pub struct Writes {
     pub path: String,
-    #[schema(format = DateTime)]
-    pub from: String,
-    #[schema(format = DateTime)]
-    pub to: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub from: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub to: Time,
     /// While the logs are being read, the time that the figures have reached. Ask again with this
     /// `from` and `to` until it is null.
-    #[schema(format = DateTime)]
-    pub read_until: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub read_until: Option<Time>,
     /// The parts of the period that aren't counted.
     pub gaps: Vec<LogGap>,
     /// Whether small paths or sessions were dropped, so that any figure but the totals of the root
@@ -116,10 +116,10 @@ pub struct Writer {
     })
 )]
 pub struct LogGap {
-    #[schema(format = DateTime)]
-    pub from: String,
-    #[schema(format = DateTime)]
-    pub to: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub from: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub to: Time,
     /// `no_log`, `no_permission`, `no_member` or `unreadable`.
     pub cause: String,
     pub advice: String,
@@ -132,9 +132,9 @@ impl From<WritesPage> for Writes {
         Self {
             total: page.total().into(),
             path: page.path.into(),
-            from: page.from.rfc3339(),
-            to: page.to.rfc3339(),
-            read_until: page.read_until.map(|at| at.rfc3339()),
+            from: page.from.into(),
+            to: page.to.into(),
+            read_until: page.read_until.map(Time::from),
             gaps: page.gaps.into_iter().map(LogGap::from).collect(),
             cut: page.is_cut,
             kinds: kinds
@@ -182,8 +182,8 @@ impl From<model::LogGap> for LogGap {
     fn from(gap: model::LogGap) -> Self {
         let advice = (crate::language::messages().writes.gap_advice)(&gap).to_owned();
         Self {
-            from: gap.from.rfc3339(),
-            to: gap.to.rfc3339(),
+            from: gap.from.into(),
+            to: gap.to.into(),
             cause: <&str>::from(gap.cause).to_owned(),
             advice,
         }

@@ -1,6 +1,6 @@
 //! Findings, grouped by kind.
 
-use menagerie_model::Timestamp;
+use menagerie_model::{Timestamp, ensemble::health::Health};
 use menagerie_routes::Runbook;
 use menagerie_view::fleet::findings::FindingGroup;
 use serde::Serialize;
@@ -29,7 +29,8 @@ pub struct FindingKind {
     /// The path of the runbook for the first of `found`, relative to the server's origin.
     pub runbook: String,
     /// The severity, as a `health` value.
-    pub severity: &'static str,
+    #[schema(value_type = String)]
+    pub severity: Health,
     /// The number of affected ensembles.
     pub ensembles: u32,
     /// Up to 100 of the affected ensembles.
@@ -60,7 +61,7 @@ impl FindingKind {
         let kind = first.kind();
         let advice = text.advice_text(first, &row.remedies);
         let runbook = Runbook::for_finding(first).href().to_string();
-        let severity = first.severity().into_str();
+        let severity = first.severity();
         let found = group.rows.iter().map(|row| FoundIn {
             ensemble: row.ensemble.to_string(),
             fact: (text.fact)(&row.finding, now),

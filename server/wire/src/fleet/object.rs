@@ -1,10 +1,13 @@
 //! Kubernetes objects that are not listed as ensembles, and changes to them.
 
-use menagerie_view::fleet::objects::{HiddenRow, ObjectPlan, RetainedRow};
+use menagerie_view::fleet::{
+    object_action::ObjectAction,
+    objects::{HiddenRow, ObjectPlan, RetainedRow},
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::actions::plan::PolicyDecision;
+use crate::{ChangeState, actions::plan::PolicyDecision};
 
 /// A ZooKeeper object that belongs to no listed ensemble.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -29,11 +32,21 @@ pub struct OtherObject {
     /// - `hidden`: a StatefulSet labelled as not being an ensemble.
     /// - `unanswered`: a StatefulSet that might run ZooKeeper, but did not respond as a ZooKeeper
     ///   server.
-    pub kind: String,
+    #[schema(value_type = String)]
+    pub kind: OtherObjectKind,
     pub volumes: Vec<String>,
     /// The number of members that a new ensemble needs to reuse the volumes (`takeOver`); null if
     /// they cannot be reused.
     pub members: Option<u16>,
+}
+
+/// Why an object belongs to no listed ensemble.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum OtherObjectKind {
+    Volumes,
+    Hidden,
+    Unanswered,
 }
 
 impl From<RetainedRow> for OtherObject {
@@ -45,7 +58,7 @@ impl From<RetainedRow> for OtherObject {
             cluster: name.cluster,
             namespace: name.namespace,
             name: name.name,
-            kind: "volumes".into(),
+            kind: OtherObjectKind::Volumes,
             volumes,
             members,
         }
@@ -54,7 +67,7 @@ impl From<RetainedRow> for OtherObject {
 
 impl From<HiddenRow> for OtherObject {
     fn from(HiddenRow { name, is_labelled, .. }: HiddenRow) -> Self {
-        let kind = if is_labelled { "hidden" } else { "unanswered" }.to_owned();
+        let kind = if is_labelled { OtherObjectKind::Hidden } else { OtherObjectKind::Unanswered };
         Self {
             cluster: name.cluster,
             namespace: name.namespace,
@@ -78,9 +91,11 @@ impl From<HiddenRow> for OtherObject {
 )]
 pub struct ObjectChange {
     /// `remove`, `show` or `hide`.
-    pub deed: String,
+    #[schema(value_type = String)]
+    pub deed: ObjectAction,
     /// `planned` (nothing was written) or `done`.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: ChangeState,
     /// The volumes or StatefulSets.
     pub objects: Vec<String>,
     /// What the policies say, in a dry run. Absent without a policy.
@@ -92,8 +107,8 @@ pub struct ObjectChange {
 impl ObjectChange {
     pub fn from_plan(plan: ObjectPlan, is_done: bool) -> Self {
         Self {
-            deed: plan.action.into_str().into(),
-            state: if is_done { "done" } else { "planned" }.into(),
+            deed: plan.action,
+            state: if is_done { ChangeState::Done } else { ChangeState::Planned },
             objects: plan.objects,
             policy: plan.policy.map(PolicyDecision::from),
         }

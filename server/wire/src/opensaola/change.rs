@@ -1,6 +1,9 @@
 //! Changes to packages.
 
-use menagerie_model::{error::AppError, opensaola};
+use menagerie_model::{
+    error::AppError,
+    opensaola::{self, PackageAction},
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -32,10 +35,12 @@ pub struct PackageChange {
     pub cluster: String,
     pub package: String,
     /// `publish`, `enable`, `disable`, `remove` or `heal`.
-    pub deed: String,
+    #[schema(value_type = String)]
+    pub deed: PackageChangeKind,
     /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but
     /// OpenSaola has not responded yet).
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: ChangeState,
     /// The planned writes, in order.
     pub writes: Vec<PackageWrite>,
     /// The currently enabled package that would be uninstalled.
@@ -44,6 +49,26 @@ pub struct PackageChange {
     pub blocked_by: Option<String>,
     /// The plan's fingerprint. Send it back as `plan` to apply only this exact plan.
     pub plan: Option<String>,
+}
+
+/// What a change does to a package.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PackageChangeKind {
+    Publish,
+    #[serde(untagged)]
+    Action(PackageAction),
+}
+
+/// How far a change has come that isn't an operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ChangeState {
+    /// Nothing was written.
+    Planned,
+    /// It was written, but OpenSaola hasn't responded yet.
+    Waiting,
+    Done,
 }
 
 /// A write to a package's Secret.
@@ -65,12 +90,12 @@ pub struct PackageWrite {
 
 impl PackageChange {
     /// Describes a change that has been written.
-    pub fn new(cluster: &str, package: &str, action: &str, is_done: bool) -> Self {
+    pub fn new(cluster: &str, package: &str, kind: PackageChangeKind, is_done: bool) -> Self {
         Self {
             cluster: cluster.to_owned(),
             package: package.to_owned(),
-            deed: action.into(),
-            state: if is_done { "done" } else { "waiting" }.into(),
+            deed: kind,
+            state: if is_done { ChangeState::Done } else { ChangeState::Waiting },
             writes: Vec::new(),
             replaces: None,
             blocked_by: None,
@@ -99,8 +124,8 @@ impl From<opensaola::PackagePlan> for PackageChange {
         Self {
             cluster: plan.cluster,
             package: plan.package,
-            deed: plan.action.into_str().into(),
-            state: "planned".into(),
+            deed: PackageChangeKind::Action(plan.action),
+            state: ChangeState::Planned,
             writes: plan.writes.into_iter().map(write).collect(),
             replaces: plan.replaces,
             blocked_by,

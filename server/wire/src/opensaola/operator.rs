@@ -8,7 +8,7 @@ use menagerie_view::opensaola::operator::check::OperatorForm;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Problem, language::messages};
+use crate::{ChangeState, Problem, language::messages};
 
 /// A request to create a MiddlewareOperator.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -99,10 +99,12 @@ pub struct OperatorChange {
     pub namespace: String,
     pub name: String,
     /// `create`, `upgrade`, `restore` or `remove`.
-    pub deed: String,
+    #[schema(value_type = String)]
+    pub deed: OperatorAction,
     /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but
     /// OpenSaola has not responded yet).
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: ChangeState,
     pub baseline: Option<String>,
     /// The current package.
     pub from: Option<String>,
@@ -145,8 +147,8 @@ impl OperatorChange {
             cluster: cluster.to_owned(),
             namespace: namespace.to_owned(),
             name: name.to_owned(),
-            deed: action.into_str().into(),
-            state: if is_done { "done" } else { "waiting" }.into(),
+            deed: action,
+            state: if is_done { ChangeState::Done } else { ChangeState::Waiting },
             baseline: None,
             from: None,
             to: None,
@@ -165,7 +167,7 @@ impl From<operator::OperatorPlan> for OperatorChange {
         let to_override =
             |field: operator::FieldOverride| FieldOverride { path: field.path, value: field.value };
         Self {
-            state: "planned".into(),
+            state: ChangeState::Planned,
             baseline: non_empty(plan.baseline),
             from: non_empty(plan.from),
             to: non_empty(plan.to),

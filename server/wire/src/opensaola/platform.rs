@@ -1,8 +1,10 @@
 //! The operators and actions that OpenSaola runs.
 
-use menagerie_model::opensaola;
+use menagerie_model::opensaola::{self, operator::OperatorAction};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::Time;
 
 /// A ZooKeeper operator that OpenSaola runs.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -45,7 +47,8 @@ pub struct PlatformOperator {
     /// The reconcile error reported by OpenSaola, verbatim.
     pub trouble: Option<String>,
     /// The actions currently available to the caller.
-    pub deeds: Vec<String>,
+    #[schema(value_type = Vec<String>)]
+    pub deeds: Vec<OperatorAction>,
 }
 
 /// An action on an ensemble that was requested from OpenSaola.
@@ -70,8 +73,8 @@ pub struct PlatformAction {
     pub ensemble: String,
     pub name: String,
     pub baseline: String,
-    #[schema(format = DateTime)]
-    pub at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub at: Option<Time>,
     /// The state reported by OpenSaola; empty if it has not processed the action yet. `Available`
     /// means that the commands finished, not that they succeeded.
     pub state: String,
@@ -96,7 +99,7 @@ impl PlatformOperator {
             available: row.available,
             runtime: row.runtime,
             trouble: Some(row.failure).filter(|failure| !failure.is_empty()),
-            deeds: row.actions.iter().map(|action| action.into_str().into()).collect(),
+            deeds: row.actions,
         }
     }
 }
@@ -113,7 +116,7 @@ impl From<opensaola::ActionRow> for PlatformAction {
             messages,
             is_collected: collected,
         } = row;
-        let at = at.map(|at| at.rfc3339());
+        let at = at.map(Time::from);
         Self {
             cluster: ensemble.cluster,
             namespace: ensemble.namespace,

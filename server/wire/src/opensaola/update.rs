@@ -4,7 +4,7 @@ use menagerie_model::{error::AppError, opensaola};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Problem, actions::plan::PolicyDecision};
+use crate::{ChangeState, Problem, actions::plan::PolicyDecision};
 
 /// A planned or applied update of an OpenSaola ensemble's package.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -35,7 +35,8 @@ pub struct PackageUpdate {
     pub plan: String,
     /// `planned` (nothing was written), `done` (applied by OpenSaola) or `waiting` (written, but
     /// OpenSaola has not responded yet).
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: ChangeState,
     /// What the policies say, in a dry run. Absent without a policy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -43,7 +44,7 @@ pub struct PackageUpdate {
 }
 
 impl PackageUpdate {
-    pub fn new(update: opensaola::PackageUpdate, state: &str) -> Self {
+    pub fn new(update: opensaola::PackageUpdate, state: ChangeState) -> Self {
         let blocked_by = update
             .blocker
             .map(|blocker| Problem::new(&AppError::PackageBlocked { blocker }).detail);
@@ -54,7 +55,7 @@ impl PackageUpdate {
             said: update.message,
             blocked_by,
             plan: update.observed_version,
-            state: state.into(),
+            state,
             policy: update.policy.map(PolicyDecision::from),
         }
     }

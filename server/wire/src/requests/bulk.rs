@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use menagerie_model::{
     EnsembleName,
-    requests::bulk::{self as model, ItemPlan},
+    actions::ActionKind,
+    requests::bulk::{self as model, ItemPlan, ItemState},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -71,7 +72,8 @@ pub struct NewBulkChange {
     })
 )]
 pub struct BulkPlan {
-    pub action: String,
+    #[schema(value_type = String)]
+    pub action: ActionKind,
     pub concurrency: u16,
     /// Whether an ensemble is blocked, or none would change.
     pub is_blocked: bool,
@@ -87,7 +89,7 @@ pub struct BulkPlan {
 impl From<model::BulkPlan> for BulkPlan {
     fn from(plan: model::BulkPlan) -> Self {
         Self {
-            action: plan.action.into_str().into(),
+            action: plan.action,
             concurrency: plan.concurrency,
             is_blocked: plan.blocker().is_some(),
             about_s: plan.estimate_s(),
@@ -171,7 +173,8 @@ pub struct BulkItem {
     pub ensemble: String,
     /// `waiting`, `running`, `paused`, `succeeded`, `unchanged`, `failed`, `outdated` or
     /// `cancelled`.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: ItemState,
     /// Why it still waits, or why it is outdated.
     pub cause: Option<RequestCause>,
     /// The ID of its operation, once that has started.
@@ -182,7 +185,7 @@ impl From<model::BulkItem> for BulkItem {
     fn from(item: model::BulkItem) -> Self {
         Self {
             ensemble: item.ensemble.to_string(),
-            state: item.state.into_str().into(),
+            state: item.state,
             cause: item.cause.map(Into::into),
             operation: item.operation.map(|id| id.0),
         }

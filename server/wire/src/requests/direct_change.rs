@@ -3,20 +3,26 @@
 use std::fmt;
 
 use menagerie_model::{
+    audit::AuditAction,
     plan::DiffLine,
     requests::direct_change::{self, Effect},
     tenants::TenantChange,
-    znodes::{change::ZnodeMode, escape_invisible},
+    znodes::{
+        change::{NoUndo, ZnodeMode},
+        escape_invisible,
+    },
 };
 use menagerie_view::requests::{
     direct_change as view,
-    direct_change::{DataPreview, WritePreview},
+    direct_change::{DataPreview, WriteKind, WritePreview},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::Time;
+
 /// A requested change that isn't an operation.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(
     example = json!({
@@ -29,14 +35,16 @@ use utoipa::ToSchema;
 )]
 pub struct DirectChange {
     /// The action under which the change is audited.
-    pub action: String,
+    #[schema(value_type = String)]
+    pub action: AuditAction,
     /// The selected znode, which is the source of a copy or a move.
     pub path: Option<String>,
     /// The volume claims to delete, the StatefulSets to hide, the source of a move, or the shared
     /// ensemble that gets a tenant or keeps its znodes.
     pub objects: Vec<String>,
     /// The time of the backup to restore.
-    pub backup_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub backup_at: Option<Time>,
     /// The package to update to.
     pub package: Option<String>,
     /// The quota that a tenant gets.
@@ -46,12 +54,17 @@ pub struct DirectChange {
 
 impl From<direct_change::DirectChange> for DirectChange {
     fn from(change: direct_change::DirectChange) -> Self {
-        let base = Self { action: change.audit_action().into_str().into(), ..Self::default() };
+        let base = Self {
+            action: change.audit_action(),
+            path: None,
+            objects: Vec::new(),
+            backup_at: None,
+            package: None,
+            quota: None,
+        };
         match change.effect {
             Effect::Znodes(znodes) => Self { path: Some(znodes.path.into()), ..base },
-            Effect::Restore { backup_at, .. } => {
-                Self { backup_at: Some(backup_at.rfc3339()), ..base }
-            }
+            Effect::Restore { backup_at, .. } => Self { backup_at: Some(backup_at.into()), ..base },
             Effect::Move { source, .. } => Self { objects: vec![source.to_string()], ..base },
             Effect::Tenant(TenantChange::Create { host, path, quota, .. }) => Self {
                 path: path.map(Into::into),
@@ -100,7 +113,8 @@ pub struct DirectPreview {
     /// The number of znodes whose sequence counters are advanced if they are behind.
     pub counters: u64,
     /// The reason why the writes couldn't be undone.
-    pub no_undo: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub no_undo: Option<NoUndo>,
     /// The ensemble whose backup is restored.
     pub backup_of: Option<String>,
     /// The number of znodes in that backup.
@@ -121,7 +135,7 @@ impl From<view::DirectPreview> for DirectPreview {
             writes: preview.writes.into_iter().map(RequestedWrite::from).collect(),
             omitted: preview.omitted,
             counters: preview.counters,
-            no_undo: preview.no_undo.map(|reason| reason.into_str().into()),
+            no_undo: preview.no_undo,
             backup_znodes: preview.backup_znodes,
             substitute_acl: preview.substitute_acl,
         }
@@ -137,11 +151,9 @@ impl fmt::Display for DirectPreview {
             (self.counters > 0)
                 .then(|| format!("sequence counters to advance: up to {}", self.counters)),
         );
-        lines.extend(
-            self.no_undo.iter().map(|reason| {
-                format!("warning: this can't be undone: {}", reason.replace('_', " "))
-            }),
-        );
+        lines.extend(self.no_undo.iter().map(|reason| {
+            format!("warning: this can't be undone: {}", reason.into_str().replace('_', " "))
+        }));
         lines.extend(self.backup_of.iter().map(|source| format!("backup of {source}")));
         lines.extend(self.backup_znodes.map(|count| format!("znodes in the backup: {count}")));
         lines.extend(self.substitute_acl.iter().map(|entry| format!("substitute ACL: {entry}")));
@@ -178,7 +190,8 @@ pub struct RequestedWrite {
     /// The znode's path.
     pub path: String,
     /// `create`, `set_data`, `set_acl` or `delete`.
-    pub kind: String,
+    #[schema(value_type = String)]
+    pub kind: WriteKind,
     /// The change of the text. Each line starts with `+`, `-` or a space.
     pub diff: Vec<String>,
     /// The size of new data that has no diff.
@@ -188,16 +201,20 @@ pub struct RequestedWrite {
     /// The change of the ACL, in the format of `diff`. Digests are masked.
     pub acl: Vec<String>,
     /// `sequential` or `container` for a new znode that isn't plainly persistent.
-    pub mode: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub mode: Option<ZnodeMode>,
     /// The time to live of a new znode.
     pub ttl_seconds: Option<u32>,
 }
 
 impl RequestedWrite {
     fn lines(&self) -> Vec<String> {
-        let mut lines =
-            vec![format!("{} {}", self.kind.replace('_', " "), escape_invisible(&self.path))];
-        lines.extend(self.mode.iter().map(|mode| format!("  {mode}")));
+        let mut lines = vec![format!(
+            "{} {}",
+            <&str>::from(self.kind).replace('_', " "),
+            escape_invisible(&self.path)
+        )];
+        lines.extend(self.mode.iter().map(|mode| format!("  {}", mode.into_str())));
         lines.extend(self.ttl_seconds.map(|seconds| format!("  TTL {seconds} s")));
         lines.extend(self.diff.iter().map(|line| format!("  {line}")));
         lines.extend(self.bytes.map(|bytes| match &self.sha256 {
@@ -211,15 +228,14 @@ impl RequestedWrite {
 
 impl From<WritePreview> for RequestedWrite {
     fn from(write: WritePreview) -> Self {
-        let kind = <&str>::from(write.kind).into();
         let base = Self {
             path: write.path.into(),
-            kind,
+            kind: write.kind,
             diff: Vec::new(),
             bytes: None,
             sha256: None,
             acl: format_diff(write.acl),
-            mode: (write.mode != ZnodeMode::Persistent).then(|| write.mode.into_str().into()),
+            mode: (write.mode != ZnodeMode::Persistent).then_some(write.mode),
             ttl_seconds: write.ttl_s,
         };
         match write.data {

@@ -18,7 +18,7 @@ use menagerie_view::self_service::policy_form::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::is_default;
+use crate::{Time, is_default};
 
 pub use preview::{PolicyDifference, PolicyPreview};
 
@@ -295,7 +295,8 @@ pub struct StoredPolicy {
     /// Changes whenever the policy does.
     pub revision: i64,
     pub updated_by: String,
-    pub updated_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub updated_at: Time,
 }
 
 impl From<policy::StoredPolicy> for StoredPolicy {
@@ -304,7 +305,7 @@ impl From<policy::StoredPolicy> for StoredPolicy {
             policy: stored.policy.into(),
             revision: stored.revision,
             updated_by: stored.updated_by,
-            updated_at: stored.updated_at.rfc3339(),
+            updated_at: stored.updated_at.into(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Use by team. A team is the scope of a policy.
 
 use menagerie_model::self_service::capacity::{Footprint, Resource};
-use menagerie_view::self_service::team::{self, UsageState};
+use menagerie_view::self_service::team;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -87,24 +87,34 @@ pub struct EnsembleUsage {
     /// `cluster/namespace/name`.
     pub ensemble: String,
     /// `exists`, `reserved` (not created yet) or `kept_volumes` (deleted).
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: UsageState,
     pub members: u64,
     pub cpu_millicores: u64,
     pub memory_bytes: u64,
     pub storage_bytes: u64,
 }
 
+/// Why an ensemble counts against a team's ceilings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum UsageState {
+    Exists,
+    Reserved,
+    KeptVolumes,
+}
+
 impl From<team::EnsembleUsage> for EnsembleUsage {
     fn from(usage: team::EnsembleUsage) -> Self {
         let state = match usage.state {
-            UsageState::Exists(..) => "exists",
-            UsageState::Reserved => "reserved",
-            UsageState::KeptVolumes => "kept_volumes",
+            team::UsageState::Exists(..) => UsageState::Exists,
+            team::UsageState::Reserved => UsageState::Reserved,
+            team::UsageState::KeptVolumes => UsageState::KeptVolumes,
         };
         let Footprint { members, cpu_milli, memory_bytes, storage_bytes, .. } = usage.used;
         Self {
             ensemble: usage.ensemble.to_string(),
-            state: state.into(),
+            state,
             members,
             cpu_millicores: cpu_milli,
             memory_bytes,

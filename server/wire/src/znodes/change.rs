@@ -1,6 +1,9 @@
 //! The results and history of znode changes.
 
-use menagerie_model::audit::znode_change::ZnodeChangeRecord;
+use menagerie_model::{
+    audit::{AuditAction, AuditResult, znode_change::ZnodeChangeRecord},
+    znodes::change::NoUndo,
+};
 use menagerie_view::znodes::{
     change::{
         clear::{ClearOutcome, ClearPreview},
@@ -11,7 +14,7 @@ use menagerie_view::znodes::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Problem, actions::plan::PolicyDecision};
+use crate::{Problem, Time, actions::plan::PolicyDecision};
 
 /// A planned or applied znode change.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -44,7 +47,8 @@ pub struct ZnodeChangeResult {
     pub below_refused: Option<Problem>,
     /// Why the change cannot be undone: `too_large`, `secret`, `unreadable`, `ephemeral` or
     /// `nothing_deleted`. Null if it can.
-    pub no_undo: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub no_undo: Option<NoUndo>,
     /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable
     /// to undo it.
     #[serde(default)]
@@ -150,17 +154,17 @@ pub struct Subtree {
 )]
 pub struct ZnodeChangeRow {
     pub number: i64,
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// The account that made the change.
     pub actor: String,
     /// The action, as named in the audit log.
-    #[schema(example = "write_znode")]
-    pub action: String,
+    #[schema(value_type = String, example = "write_znode")]
+    pub action: AuditAction,
     pub path: String,
     /// `started`, `done`, `refused` or `failed`.
-    #[schema(example = "done")]
-    pub result: String,
+    #[schema(value_type = String, example = "done")]
+    pub result: AuditResult,
     /// Whether the change can be undone, provided that the znodes have not been modified since.
     pub undoable: bool,
     pub undone: bool,
@@ -173,7 +177,7 @@ impl ZnodeChangeResult {
             path: page.path.to_string(),
             below: page.subtree.map(Subtree::from),
             below_refused: page.subtree_refusal.as_deref().map(Problem::new),
-            no_undo: page.no_undo.map(<&str>::from).map(String::from),
+            no_undo: page.no_undo,
             locks_out: page.locks_out,
             counters_behind: page.counters_behind.into_iter().map(String::from).collect(),
             cleared: None,
@@ -221,11 +225,11 @@ impl From<ZnodeChangeRecord> for ZnodeChangeRow {
     fn from(change: ZnodeChangeRecord) -> Self {
         Self {
             number: change.number,
-            at: change.at.rfc3339(),
+            at: change.at.into(),
             actor: change.actor,
-            action: change.action.into_str().into(),
+            action: change.action,
             path: change.path.to_string(),
-            result: change.result.into_str().into(),
+            result: change.result,
             undoable: change.undoable,
             undone: change.undone,
         }

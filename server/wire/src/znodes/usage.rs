@@ -5,6 +5,8 @@ use menagerie_view::znodes::usage::UsagePage;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::Time;
+
 /// A breakdown of a subtree's size.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
@@ -43,8 +45,8 @@ pub struct ZnodeUsage {
     /// Whether the result is incomplete because of ACLs or the time limit.
     pub partial: bool,
     /// When the earlier figures were measured.
-    #[schema(format = DateTime)]
-    pub earlier_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub earlier_at: Option<Time>,
 }
 
 /// The size of a znode and its descendants.
@@ -132,7 +134,7 @@ impl From<UsagePage> for ZnodeUsage {
             counters: current.counters.into_iter().map(counters).collect(),
             read: current.read,
             partial: current.is_partial,
-            earlier_at: earlier.map(|earlier| earlier.at.rfc3339()),
+            earlier_at: earlier.map(|earlier| earlier.at.into()),
         }
     }
 }
