@@ -121,13 +121,11 @@ fn finding(
     });
     let consequences =
         diagnosis.consequences.iter().map(|fact| format!("{} {fact}", text.consequences));
-    // An older server sends none.
-    let runbook =
-        (!runbook.is_empty()).then(|| format!("{}: {origin}{runbook}", messages().shell.runbook));
+    let runbook = format!("{}: {origin}{runbook}", messages().shell.runbook);
     let details: Vec<String> = evidence
         .chain(diagnosis.cause_unknown.clone())
         .chain(consequences)
-        .chain(runbook)
+        .chain([runbook])
         .collect();
     std::iter::once(format!("\n{fact} {advice}")).chain(details).collect::<Vec<_>>().join("\n    ")
 }
@@ -398,7 +396,7 @@ pub fn backups(items: &[Backup]) -> String {
         "BEFORE A DROP",
     ]);
     for item in items {
-        let state = if item.state == JobState::Done && item.complete == Some(false) {
+        let state = if item.state == JobState::Done && !item.complete {
             words::incomplete()
         } else {
             words::job_state(item.state)
@@ -411,8 +409,8 @@ pub fn backups(items: &[Backup]) -> String {
             item.bytes.to_string(),
             or_dash(item.error.as_ref()),
             item.denied.to_string(),
-            or_dash(item.hidden_digests),
-            or_dash(item.precedes_drop.map(yes_no)),
+            item.hidden_digests.to_string(),
+            yes_no(item.precedes_drop),
         ]);
     }
     table.trim_fmt()

@@ -72,11 +72,7 @@ pub(crate) async fn wait_since(
         paused_since =
             (state == OperationState::Paused).then(|| paused_since.unwrap_or_else(Instant::now));
         let paused_for = paused_since.map_or(Duration::ZERO, |since| since.elapsed());
-        let detail = status_detail(
-            &operation.headline,
-            operation.why.as_deref(),
-            operation.trouble.as_deref(),
-        );
+        let detail = status_detail(&operation.headline, operation.why.as_deref());
         match wait_state(state, paused_for) {
             WaitState::Succeeded => return show(output, &response, table::operation),
             WaitState::Failed => {
@@ -110,10 +106,9 @@ pub(crate) async fn wait_since(
     }
 }
 
-/// Formats the operation's headline and failure reason. Older servers send only the code in
-/// `trouble`.
-fn status_detail(headline: &str, reason: Option<&str>, code: Option<&str>) -> String {
-    let parts = [Some(headline), reason.or(code)];
+/// Formats the operation's headline and failure reason.
+fn status_detail(headline: &str, reason: Option<&str>) -> String {
+    let parts = [Some(headline), reason];
     parts.into_iter().flatten().map(|part| format!(": {}", part.trim_end_matches('.'))).collect()
 }
 
@@ -123,19 +118,12 @@ mod tests {
 
     #[test]
     fn status_detail_includes_failure_reason() {
-        let failed =
-            |reason| status_detail("Failed at step 2: Restart", reason, Some("trigger_unheard"));
         assert_eq!(
-            failed(Some("Nobody acts on it.")),
+            status_detail("Failed at step 2: Restart", Some("Nobody acts on it.")),
             ": Failed at step 2: Restart: Nobody acts on it"
         );
         assert_eq!(
-            failed(None),
-            ": Failed at step 2: Restart: trigger_unheard",
-            "response of an older server"
-        );
-        assert_eq!(
-            status_detail("Paused; nothing more is touched", None, None),
+            status_detail("Paused; nothing more is touched", None),
             ": Paused; nothing more is touched"
         );
     }

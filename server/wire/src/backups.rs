@@ -56,19 +56,16 @@ pub struct Backup {
     #[schema(value_type = String)]
     pub state: JobState,
     /// Whether the backup finished without denied branches or hidden digests.
-    #[schema(required = true, nullable = false)]
-    pub complete: Option<bool>,
+    pub complete: bool,
     pub znodes: u64,
     /// The file size.
     pub bytes: u64,
     /// The number of subtrees skipped because an ACL denied access.
     pub denied: u64,
     /// Znodes whose ACL has hidden digests. Restoring them needs `substituteAcl`.
-    #[schema(required = true, nullable = false)]
-    pub hidden_digests: Option<u64>,
+    pub hidden_digests: u64,
     /// Whether retention keeps it because the next backup was much smaller.
-    #[schema(required = true, nullable = false)]
-    pub precedes_drop: Option<bool>,
+    pub precedes_drop: bool,
     /// Why it failed.
     pub error: Option<String>,
 }
@@ -82,12 +79,12 @@ impl From<backups::Backup> for Backup {
         Self {
             at: at.into(),
             state: JobState::from(&state),
-            complete: Some(complete),
+            complete,
             znodes,
             bytes,
             denied,
-            hidden_digests: Some(hidden_digests),
-            precedes_drop: Some(precedes_drop),
+            hidden_digests,
+            precedes_drop,
             error: state.failure_reason().map(str::to_owned),
         }
     }
@@ -168,33 +165,19 @@ pub struct Restore {
     pub different: u64,
     /// Whether the target is known to hold everything that the original held. Switch clients to it
     /// only if this is true.
-    #[serde(default)]
-    #[schema(required = true)]
     pub identical: bool,
     /// Branches missing from the backup.
-    #[serde(default)]
-    #[schema(required = true)]
     pub denied: u64,
     /// Znodes that got the substitute ACL.
-    #[serde(default)]
-    #[schema(required = true)]
     pub substituted: u64,
     /// Whether the backup records sequence counters; older ones don't.
-    #[serde(default)]
-    #[schema(required = true)]
     pub has_counters: bool,
     /// Parents whose sequence counters could not be advanced.
-    #[serde(default)]
-    #[schema(required = true)]
     pub counters_behind_count: u64,
     /// The first 20 parents whose sequence counters could not be advanced.
-    #[serde(default)]
-    #[schema(required = true)]
     pub counters_behind: Vec<String>,
     /// Whether the backup holds BookKeeper's metadata. Bookies that switch to it delete all newer
     /// ledgers.
-    #[serde(default)]
-    #[schema(required = true)]
     pub has_ledgers: bool,
     /// Why it failed.
     pub error: Option<String>,

@@ -143,7 +143,16 @@ impl From<FleetRow> for EnsembleRow {
         "findings": [{
             "fact": "Member 3 is 1,204 transactions behind the leader.",
             "advice": "Look at its disk and network.",
-            "severity": "degraded"
+            "severity": "degraded",
+            "kind": "member_lags",
+            "runbook": "/help/runbooks/slow-ensemble",
+            "diagnosis": {
+                "cause": null,
+                "evidence": [],
+                "consequences": [],
+                "causeUnknown": null,
+                "remedies": []
+            }
         }],
         "actions": [{"action": "scale", "blockedBy": null}],
         "operations": []
@@ -317,24 +326,30 @@ impl From<&menagerie_model::ensemble::deployer::Deployer> for Deployer {
     example = json!({
         "fact": "Member 3 is 1,204 transactions behind the leader.",
         "advice": "Look at its disk and network.",
-        "severity": "degraded"
+        "severity": "degraded",
+        "kind": "member_lags",
+        "runbook": "/help/runbooks/slow-ensemble",
+        "diagnosis": {
+            "cause": null,
+            "evidence": [],
+            "consequences": [],
+            "causeUnknown": null,
+            "remedies": []
+        }
     })
 )]
 pub struct Finding {
     /// As in `listFindings`, such as `mixed_versions`.
-    #[serde(default)]
     pub kind: String,
     /// The problem and its evidence.
     pub fact: String,
     /// The recommended action; empty if none is needed.
     pub advice: String,
     /// The path of its runbook in the console, relative to the server's origin.
-    #[serde(default)]
     pub runbook: String,
     /// The severity, as a `health` value.
     #[schema(value_type = String)]
     pub severity: Health,
-    #[serde(default)]
     pub diagnosis: Diagnosis,
 }
 

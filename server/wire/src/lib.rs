@@ -8,13 +8,6 @@
 //! model's, unless that carries data. The OpenAPI document describes both as strings, because a
 //! generated client would break on a value that a later release adds. Requests keep their text, so
 //! that the service can name the field that is wrong.
-//!
-//! The command must work with older servers, so a field that is added to a released type needs
-//! care:
-//!
-//! - In a request, give it `skip_serializing_if`, because servers reject unknown fields.
-//! - In a response, give it `#[serde(default)]`, or make it an `Option` if the default would
-//!   mislead. `#[schema(required = true)]` keeps it required in the OpenAPI document.
 
 mod access;
 mod actions;

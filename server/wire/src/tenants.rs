@@ -387,8 +387,6 @@ pub struct Sharing {
     pub remove_users: Vec<String>,
     /// Whether the members don't keep tenants apart yet. A change of security with `addUsers`, or
     /// with `requireSasl`, makes them do so.
-    #[serde(default)]
-    #[schema(required = true)]
     pub needs_isolation: bool,
     pub tenants: Vec<Tenant>,
     pub isolation: Vec<IsolationCheck>,

@@ -1,4 +1,4 @@
-//! Checks that the types that the command uses are compatible with released servers.
+//! Checks the JSON that the types write and accept.
 
 use menagerie_model::{VariantArray, opensaola::PackageAction};
 use menagerie_view::{
@@ -6,97 +6,10 @@ use menagerie_view::{
     requests::{direct_change::WriteKind, permissions::RequestAction},
     znodes::DisplayMode,
 };
-use serde::{Serialize, de::DeserializeOwned};
-use serde_json::{Value, json};
-use utoipa::ToSchema;
+use serde::Serialize;
+use serde_json::json;
 
 use super::*;
-
-const RELEASED_DOCUMENTS: [&str; 2] = [
-    include_str!("../../../end2end/released/openapi-released.json"),
-    include_str!("../../../end2end/released/openapi-8ac5f9c.json"),
-];
-
-fn released_schemas<T: ToSchema>() -> Vec<Value> {
-    let pointer = format!("/components/schemas/{}", T::name());
-    let find = |document: &str| {
-        serde_json::from_str::<Value>(document).unwrap().pointer(&pointer).cloned()
-    };
-    let schemas: Vec<Value> = RELEASED_DOCUMENTS.into_iter().filter_map(find).collect();
-    assert!(!schemas.is_empty(), "{pointer}");
-    schemas
-}
-
-fn parse_example<T: ToSchema + DeserializeOwned>(schema: &Value) -> T {
-    T::deserialize(&schema["example"]).unwrap_or_else(|error| panic!("{}: {error}", T::name()))
-}
-
-#[test]
-fn released_responses_parse() {
-    fn check<T: ToSchema + DeserializeOwned>() {
-        for schema in released_schemas::<T>() {
-            parse_example::<T>(&schema);
-        }
-    }
-    check::<Backup>();
-    check::<Child>();
-    check::<Ensemble>();
-    check::<EnsembleRow>();
-    check::<Member>();
-    check::<Operation>();
-    check::<OperatorChange>();
-    check::<Package>();
-    check::<PackageChange>();
-    check::<PackageCheck>();
-    check::<PackageUpdate>();
-    check::<Plan>();
-    check::<PlatformOperator>();
-    check::<Problem>();
-    check::<Restore>();
-    check::<Znode>();
-    check::<ZnodeChangeResult>();
-    check::<ZnodeChangeRow>();
-    check::<ZnodeHit>();
-    check::<ZnodeUsage>();
-    check::<ZnodesImported>();
-}
-
-#[test]
-fn requests_send_only_released_fields_by_default() {
-    fn check<T: ToSchema + DeserializeOwned + serde::Serialize>() {
-        for schema in released_schemas::<T>() {
-            let request = json!(parse_example::<T>(&schema));
-            for (key, value) in request.as_object().unwrap() {
-                let property = &schema["properties"][key];
-                let is_nullable =
-                    property["type"].as_array().is_some_and(|types| types.contains(&json!("null")));
-                assert!(
-                    property.is_object() && (is_nullable || !value.is_null()),
-                    "{}: {key} = {value}",
-                    T::name()
-                );
-            }
-        }
-    }
-    check::<ChangePackage>();
-    check::<ChangePodTemplate>();
-    check::<Configure>();
-    check::<Confirm>();
-    check::<ConfirmPackage>();
-    check::<CopyZnode>();
-    check::<CreateZnode>();
-    check::<Delete>();
-    check::<ImportZnodes>();
-    check::<NewEnsemble>();
-    check::<NewOperator>();
-    check::<ReplaceMember>();
-    check::<Restart>();
-    check::<ScaleTo>();
-    check::<SetZnodeQuota>();
-    check::<UpgradeTo>();
-    check::<WriteZnode>();
-    check::<ZnodeRecord>();
-}
 
 /// A released server would delete without an undo, or lock itself out, if it accepted these.
 #[test]

@@ -66,8 +66,6 @@ pub struct Znode {
     pub acl: Option<Vec<AclEntry>>,
     /// Whether the members are known to skip all ACL checks (`skipACL=yes`), so that the ACL has no
     /// effect.
-    #[serde(default)]
-    #[schema(required = true)]
     pub acl_skipped: bool,
     /// The quota that applies, set on this znode or on an ancestor; null if there is none.
     pub quota: Option<ZnodeQuota>,
@@ -129,8 +127,6 @@ pub struct Data {
     /// The size of the stored data.
     pub bytes: u64,
     /// Whether the data is null instead of empty.
-    #[serde(default)]
-    #[schema(required = true)]
     pub null: bool,
     /// The compression, such as `gzip`; null if there is none. If set, `text` is the decompressed
     /// data.

@@ -166,10 +166,7 @@ impl Get {
 
     /// Leaves out the credentials, whose secrets can't be read.
     async fn addresses(&self, client: &ApiClient) -> Result<Vec<EnsembleAddress>, Failure> {
-        // An older server doesn't have this endpoint.
-        let stored =
-            none_if("no_page", fetch_all::<wire::Address>(client, &["addresses"], &[]).await)?
-                .unwrap_or_default();
+        let stored = fetch_all::<wire::Address>(client, &["addresses"], &[]).await?;
         let declare =
             |wire::Address { ensemble, connect_string, tls, admin_port, .. }| EnsembleAddress {
                 name: ensemble,
@@ -186,12 +183,7 @@ impl Get {
     }
 
     async fn shared(&self, client: &ApiClient) -> Result<Vec<DeclaredSharing>, Failure> {
-        // An older server doesn't have this endpoint.
-        let offers = none_if(
-            "no_page",
-            fetch_all::<wire::SharedEnsemble>(client, &["shared-ensembles"], &[]).await,
-        )?
-        .unwrap_or_default();
+        let offers = fetch_all::<wire::SharedEnsemble>(client, &["shared-ensembles"], &[]).await?;
         let mut shared = Vec::new();
         for ensemble in offers
             .into_iter()
@@ -226,10 +218,7 @@ impl Get {
     }
 
     async fn tenants(&self, client: &ApiClient) -> Result<Vec<DeclaredTenant>, Failure> {
-        // An older server doesn't have this endpoint.
-        let stored =
-            none_if("no_page", fetch_all::<wire::Tenant>(client, &["tenants"], &[]).await)?
-                .unwrap_or_default();
+        let stored = fetch_all::<wire::Tenant>(client, &["tenants"], &[]).await?;
         let declare = |wire::Tenant { ensemble, shared_ensemble, chroot, quota, .. }| {
             let is_default = matches!(
                 ensemble.parse(),
@@ -253,15 +242,11 @@ impl Get {
     async fn backups(&self, client: &ApiClient) -> Result<Vec<Backups>, Failure> {
         let mut backups = Vec::new();
         for (ensemble, _) in self.rows(client).await? {
-            // An older server doesn't have this endpoint.
-            let own = none_if(
-                "no_page",
-                client.get::<BackupMode>(&ensemble_path(&ensemble, &["backup-mode"])?, &[]).await,
-            )?;
-            backups.extend(
-                own.filter(|own| own.mode != mode::BackupMode::INHERITED)
-                    .map(|own| Backups { ensemble, mode: own.mode }),
-            );
+            let own: BackupMode =
+                client.get(&ensemble_path(&ensemble, &["backup-mode"])?, &[]).await?;
+            if own.mode != mode::BackupMode::INHERITED {
+                backups.push(Backups { ensemble, mode: own.mode });
+            }
         }
         Ok(backups)
     }

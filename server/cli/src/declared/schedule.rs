@@ -38,7 +38,7 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
             {
                 Ok(_) => {}
                 Err(failure) if is_turned_on_later(&failure) => check_ranges(schedule)?,
-                Err(failure) => check_for_older_server(schedule, failure)?,
+                Err(failure) => return Err(failure.into()),
             }
             return Ok(new_fields());
         }
@@ -80,17 +80,6 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
     Ok(differences)
 }
 
-/// Checks the ranges here if the server doesn't know `allowMissing`. Returns any other failure.
-fn check_for_older_server(schedule: &Schedule, failure: Failure) -> Result<()> {
-    if !matches!(
-        &failure,
-        Failure::Refused(problem) if problem.kind == "bad_parameter" && problem.field.as_deref() == Some("query")
-    ) {
-        return Err(failure.into());
-    }
-    check_ranges(schedule)
-}
-
 fn check_ranges(schedule: &Schedule) -> Result<()> {
     for (field, value, max) in
         [("everyHours", schedule.every_hours, MAX_EVERY_HOURS), ("keep", schedule.keep, MAX_KEEP)]
@@ -120,27 +109,4 @@ fn path(schedule: &Schedule) -> Result<Vec<&str>> {
 
 const fn to_body(schedule: &Schedule) -> BackupSchedule {
     BackupSchedule { every_hours: schedule.every_hours, keep: schedule.keep, status: None }
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::{from_value, json};
-
-    use super::*;
-
-    #[test]
-    fn older_server_leaves_the_check_to_the_command() {
-        for (kind, keep, is_accepted) in
-            [("bad_parameter", 7, true), ("bad_parameter", 0, false), ("forbidden", 7, false)]
-        {
-            let schedule = Schedule { ensemble: "a/b/c".into(), every_hours: 24, keep };
-            let failure =
-                Failure::Refused(from_value(json!({ "kind": kind, "field": "query" })).unwrap());
-            assert_eq!(
-                check_for_older_server(&schedule, failure).is_ok(),
-                is_accepted,
-                "{kind}, {keep}"
-            );
-        }
-    }
 }

@@ -50,16 +50,8 @@ pub(crate) async fn submit<T: DeserializeOwned>(
     let mut query = query.to_vec();
     query.extend(schedule.at.as_deref().map(|at| ("startAt", at)));
     query.extend(schedule.emergency.as_deref().map(|reason| ("emergency", reason)));
-    let response: Value =
-        match client.post(path, &[query.as_slice(), &[("request", "true")]].concat(), body).await {
-            // An older server rejects the parameter before it changes anything.
-            Err(Failure::Refused(problem))
-                if problem.status == 400 && problem.detail.contains("unknown field `request`") =>
-            {
-                client.post(path, &query, body).await?
-            }
-            response => response?,
-        };
+    query.push(("request", "true"));
+    let response: Value = client.post(path, &query, body).await?;
     if response["kind"] != "request" {
         return decode(response).map(Some);
     }

@@ -18,10 +18,6 @@ use super::{
     submit::{interrupted, too_many_batches},
 };
 
-/// Limit on consecutive batches that delete nothing because clients changed the znodes first. Only
-/// older servers repeat a batch.
-const MAX_IDLE_BATCHES: u32 = 10;
-
 #[derive(Args, Debug)]
 pub struct ClearArgs {
     #[command(flatten)]
@@ -161,7 +157,7 @@ async fn delete_batches(
     // The children that stayed in batches which aren't examined again.
     let mut passed = 0;
     let mut has_started = false;
-    let mut idle_batches = 0;
+
     loop {
         body.batch = Some(args.batch_after(totals.deleted));
         let response: ZnodeChangeResult = match submit.post_batch(client, endpoint, &body).await {
@@ -212,22 +208,12 @@ async fn delete_batches(
         if totals.remaining == 0 || totals.deleted >= limit {
             return Ok(Some(totals));
         }
-        if let Some(last) = cleared.last {
-            body.after = last;
-            passed = totals.skipped;
-            continue;
-        }
-        // A faster consumer also causes empty batches, but those skip nothing.
-        idle_batches =
-            if cleared.deleted == 0 && cleared.skipped > 0 { idle_batches + 1 } else { 0 };
-        if idle_batches == MAX_IDLE_BATCHES {
-            let ChildrenCleared { deleted, remaining, .. } = totals;
-            let reason = "clients keep changing the first children; a larger --batch and --limit \
-                get past them";
-            return Err(Failure::Failed(format!(
-                "stopped after deleting {deleted} children, with {remaining} left: {reason}"
-            )));
-        }
+        body.after = cleared.last.ok_or_else(|| {
+            let failure =
+                Failure::Failed("the server didn't say where the next batch begins".into());
+            interrupted(failure, &format!("after {} children", totals.deleted))
+        })?;
+        passed = totals.skipped;
     }
 }
 

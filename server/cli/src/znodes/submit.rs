@@ -6,7 +6,6 @@
 use clap::Args;
 use menagerie_model::error::AppError;
 use serde::{Serialize, de::DeserializeOwned};
-use serde_json::Value;
 
 use crate::{
     Failure, Output,
@@ -34,9 +33,6 @@ impl SubmitArgs {
         path: &[&str],
         body: &impl Serialize,
     ) -> Result<Option<Reply<T>>, Failure> {
-        if self.schedule.at.is_some() {
-            ensure_server_schedules(client).await?;
-        }
         submit(client, output, path, &[], body, &self.schedule, self.wait).await
     }
 
@@ -96,18 +92,5 @@ pub(super) fn interrupted(failure: Failure, progress: &str) -> Failure {
         Failure::Gateway(text) => Failure::Gateway(format!("{prefix}: {text}")),
         Failure::Unreachable(text) => Failure::Unreachable(format!("{prefix}: {text}")),
         other => other,
-    }
-}
-
-/// Some znode endpoints of older servers ignore unknown parameters, and would make a scheduled
-/// change at once.
-async fn ensure_server_schedules(client: &ApiClient) -> Result<(), Failure> {
-    let response: Result<Value, Failure> =
-        client.get(&["requests"], &[("view", "mine"), ("limit", "1")]).await;
-    match response {
-        Err(Failure::Refused(problem)) if problem.status == 404 => {
-            Err(Failure::Blocked("this server is too old to schedule changes".into()))
-        }
-        response => response.map(drop),
     }
 }

@@ -48,7 +48,6 @@ pub struct ExactBackup {
     pub cause: BackupCause,
     /// `own`, `earlier` if it is of a deleted ensemble of this name, or `assigned` if it was given
     /// to this one or uploaded for it.
-    #[serde(default)]
     #[schema(value_type = String)]
     pub ownership: Ownership,
     /// The pod that the files are from.
@@ -108,7 +107,7 @@ pub struct RestoreRange {
     #[schema(value_type = String, format = DateTime)]
     pub until: Time,
     /// The last shipped transaction, which can be within the second `until`.
-    #[serde(default, rename = "lastZxid")]
+    #[serde(rename = "lastZxid")]
     pub last_zxid: String,
     /// Whether logs are still added to it.
     pub open: bool,
@@ -162,7 +161,6 @@ pub struct PastZnode {
     pub writes: Vec<PastWrite>,
     /// The clients of the sessions in `writes` and `series`, by session. It lacks those that
     /// Menagerie never saw.
-    #[serde(default)]
     pub clients: BTreeMap<String, SessionClient>,
     /// The time from which `writes` is complete.
     #[schema(value_type = String, format = DateTime)]
@@ -172,10 +170,8 @@ pub struct PastZnode {
     pub earlier: Option<Time>,
     /// The last ten series of changes to the znode and those below it, newest first. Only for
     /// administrators.
-    #[serde(default)]
     pub series: Vec<ChangeSeries>,
     /// If later writes aren't shipped yet, the seconds until the next segment is due.
-    #[serde(default)]
     pub next_segment_seconds: Option<u32>,
 }
 
@@ -327,7 +323,8 @@ impl From<view::PastWrite> for PastWrite {
         "bytes": 9,
         "text": "timeout=5",
         "hex": null,
-        "acl": ["world:anyone:cdrwa"]
+        "acl": ["world:anyone:cdrwa"],
+        "moreAcl": 0
     })
 )]
 pub struct PastVersion {
@@ -343,7 +340,7 @@ pub struct PastVersion {
     /// The first 20 entries, with masked digests. IDs are cut after 200 characters.
     pub acl: Vec<String>,
     /// The number of entries that are not listed.
-    #[serde(default, rename = "moreAcl")]
+    #[serde(rename = "moreAcl")]
     pub more_acl: u64,
 }
 

@@ -30,7 +30,7 @@ pub struct EarlierBackups {
     pub recreated: bool,
     /// Whether its deletion isn't proven, because Menagerie doesn't watch or can't reach the place
     /// where it would run.
-    #[serde(default, rename = "mayStillRun")]
+    #[serde(rename = "mayStillRun")]
     pub may_still_run: bool,
 }
 

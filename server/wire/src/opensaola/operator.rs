@@ -115,8 +115,6 @@ pub struct OperatorChange {
     /// The fields that override the baseline. An upgrade drops them, so Menagerie reapplies them.
     pub own: Vec<FieldOverride>,
     /// Human-readable warnings about operators that already watch the same namespaces.
-    #[serde(default)]
-    #[schema(required = true)]
     pub warnings: Vec<String>,
     /// A human-readable reason why the change is blocked.
     pub blocked_by: Option<String>,

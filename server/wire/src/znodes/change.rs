@@ -51,13 +51,9 @@ pub struct ZnodeChangeResult {
     pub no_undo: Option<NoUndo>,
     /// In a dry run of an ACL change, whether Menagerie could lose READ or ADMIN and so be unable
     /// to undo it.
-    #[serde(default)]
-    #[schema(required = true)]
     pub locks_out: bool,
     /// Parents whose sequence counters are not carried over, so new sequential children would reuse
     /// numbers.
-    #[serde(default)]
-    #[schema(required = true)]
     pub counters_behind: Vec<String>,
     /// The result of `clearZnode`.
     pub cleared: Option<ChildrenCleared>,

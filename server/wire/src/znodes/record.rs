@@ -134,7 +134,5 @@ pub struct ZnodesImported {
     pub first: Vec<String>,
     /// Parents whose sequence counters are not carried over, so new sequential children would reuse
     /// numbers.
-    #[serde(default)]
-    #[schema(required = true)]
     pub counters_behind: Vec<String>,
 }

@@ -37,8 +37,6 @@ pub struct ZnodeUsage {
     /// `jute.maxbuffer`.
     pub wide: Vec<WideZnode>,
     /// Up to five znodes that have used more than half of their sequence counter or their version.
-    #[serde(default)]
-    #[schema(required = true)]
     pub counters: Vec<ZnodeCounters>,
     /// The number of znodes read.
     pub read: u64,
