@@ -90,13 +90,7 @@ async fn main() -> ExitCode {
                 Err(code) => code,
             }
         }
-        Command::Client(command) => match command.run(&cli.server).await {
-            Ok(()) | Err(menagerie_cli::Failure::OutputClosed) => ExitCode::SUCCESS,
-            Err(failure) => {
-                eprintln!("menagerie: {failure}");
-                failure.exit_code()
-            }
-        },
+        Command::Client(command) => command.main(&cli.server, menagerie_api::document_json).await,
         Command::Completion { shell } => {
             clap_complete::generate(
                 *shell,

@@ -271,6 +271,14 @@ pub fn document() -> OpenApi {
     document::finish(document::build_base().nest(ROOT, operations))
 }
 
+/// Returns the OpenAPI document as it is served.
+pub fn document_json() -> &'static [u8] {
+    // Built once, at the first request: anyone may fetch it without a limit. Not a `LazyLock`:
+    // rustc compiles whatever a static refers to, so the unit tests would compile every handler.
+    static JSON: OnceLock<Vec<u8>> = OnceLock::new();
+    JSON.get_or_init(|| serde_json::to_vec(&document()).unwrap_or_default())
+}
+
 /// Returns the routes under `/api/v1` that require authentication.
 pub fn router(state: &Services) -> Router<Services> {
     let (reads, writes): (Vec<_>, Vec<_>) = endpoints().into_iter().partition(Endpoint::is_read);
@@ -291,11 +299,6 @@ pub fn router(state: &Services) -> Router<Services> {
 /// Returns the routes of the OpenAPI document and its viewer. They are public, because they reveal
 /// nothing about any ensemble.
 pub fn docs_router() -> Router {
-    // Built once, at the first request: anyone may fetch it without a limit. Not a `LazyLock`:
-    // rustc compiles whatever a static refers to, so the unit tests would compile every handler.
-    static JSON: OnceLock<Vec<u8>> = OnceLock::new();
-    let json =
-        || JSON.get_or_init(|| serde_json::to_vec(&document()).unwrap_or_default()).as_slice();
-    let serve_json = async move || ([(header::CONTENT_TYPE, "application/json")], json());
+    let serve_json = async || ([(header::CONTENT_TYPE, "application/json")], document_json());
     Router::new().route("/api/v1/openapi.json", get(serve_json)).merge(document::swagger_ui())
 }

@@ -4,6 +4,7 @@
 use std::{
     fs,
     path::PathBuf,
+    sync::atomic::{AtomicBool, Ordering},
     time::{Duration, Instant},
 };
 
@@ -22,6 +23,8 @@ use super::{ClientArgs, Failure, progress, wait::Timeouts};
 /// often than the read timeout.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 const READ_TIMEOUT: Duration = Duration::from_secs(120);
+/// The time for the OpenAPI document, which only explains a failure.
+const DOCUMENT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The delay between attempts while the server is unavailable.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// How often, and for how many seconds each time, to wait for the rate limit.
@@ -34,6 +37,7 @@ pub struct ApiClient {
     server: Url,
     token: Option<String>,
     language: Option<String>,
+    has_responded: AtomicBool,
     pub timeouts: Timeouts,
 }
 
@@ -52,7 +56,14 @@ impl ApiClient {
             server: Duration::from_secs(args.reconnect),
             completion: args.timeout.map(Duration::from_secs),
         };
-        Ok(Self { client, server, token, language: args.language.clone(), timeouts })
+        Ok(Self {
+            client,
+            server,
+            token,
+            language: args.language.clone(),
+            has_responded: AtomicBool::new(false),
+            timeouts,
+        })
     }
 
     /// Returns the server's scheme, host and port.
@@ -60,12 +71,23 @@ impl ApiClient {
         self.server.origin().ascii_serialization()
     }
 
+    /// Returns whether any request has had a response, even an error.
+    pub fn has_responded(&self) -> bool {
+        self.has_responded.load(Ordering::Relaxed)
+    }
+
+    /// Fetches the server's OpenAPI document.
+    pub async fn get_document(&self) -> Result<Value, Failure> {
+        self.fetch_json(self.request(Method::GET, &["openapi.json"])?.timeout(DOCUMENT_TIMEOUT))
+            .await
+    }
+
     pub async fn get<T: DeserializeOwned>(
         &self,
         path: &[&str],
         query: &[(&str, &str)],
     ) -> Result<T, Failure> {
-        fetch_json(self.request(Method::GET, path)?.query(query)).await
+        self.fetch_json(self.request(Method::GET, path)?.query(query)).await
     }
 
     pub async fn get_bytes(
@@ -73,7 +95,8 @@ impl ApiClient {
         path: &[&str],
         query: &[(&str, &str)],
     ) -> Result<Vec<u8>, Failure> {
-        let bytes = execute(self.request(Method::GET, path)?.query(query)).await?.bytes().await;
+        let bytes =
+            self.execute(self.request(Method::GET, path)?.query(query)).await?.bytes().await;
         bytes.map(Vec::from).map_err(|error| {
             Failure::Failed(format!("could not read the server's response: {error}"))
         })
@@ -105,7 +128,7 @@ impl ApiClient {
         query: &[(&str, &str)],
         body: &impl Serialize,
     ) -> Result<T, Failure> {
-        fetch_json(self.request(Method::POST, path)?.query(query).json(body)).await
+        self.fetch_json(self.request(Method::POST, path)?.query(query).json(body)).await
     }
 
     pub async fn put<T: DeserializeOwned>(
@@ -114,16 +137,16 @@ impl ApiClient {
         query: &[(&str, &str)],
         body: &impl Serialize,
     ) -> Result<T, Failure> {
-        fetch_json(self.request(Method::PUT, path)?.query(query).json(body)).await
+        self.fetch_json(self.request(Method::PUT, path)?.query(query).json(body)).await
     }
 
     pub async fn delete(&self, path: &[&str], query: &[(&str, &str)]) -> Result<(), Failure> {
-        execute(self.request(Method::DELETE, path)?.query(query)).await.map(drop)
+        self.execute(self.request(Method::DELETE, path)?.query(query)).await.map(drop)
     }
 
     /// Posts to an endpoint that has no body in either direction.
     pub async fn post_empty(&self, path: &[&str]) -> Result<(), Failure> {
-        execute(self.request(Method::POST, path)?).await.map(drop)
+        self.execute(self.request(Method::POST, path)?).await.map(drop)
     }
 
     pub async fn post_bytes<T: DeserializeOwned>(
@@ -133,7 +156,8 @@ impl ApiClient {
         bytes: Vec<u8>,
     ) -> Result<T, Failure> {
         let request = self.request(Method::POST, path)?.query(query);
-        fetch_json(request.header("content-type", "application/octet-stream").body(bytes)).await
+        self.fetch_json(request.header("content-type", "application/octet-stream").body(bytes))
+            .await
     }
 
     /// Posts a body that can take long to send. The usual read timeout would already run while it
@@ -151,7 +175,7 @@ impl ApiClient {
             .header("content-type", "application/octet-stream")
             .body(body);
         let client = http_client().connect_timeout(CONNECT_TIMEOUT).build().map_err(failed)?;
-        fetch_json(RequestBuilder::from_parts(client, request.build().map_err(failed)?)).await
+        self.fetch_json(RequestBuilder::from_parts(client, request.build().map_err(failed)?)).await
     }
 
     /// Posts to an endpoint that has no body in its response.
@@ -161,7 +185,7 @@ impl ApiClient {
         query: &[(&str, &str)],
         body: &impl Serialize,
     ) -> Result<(), Failure> {
-        execute(self.request(Method::POST, path)?.query(query).json(body)).await.map(drop)
+        self.execute(self.request(Method::POST, path)?.query(query).json(body)).await.map(drop)
     }
 
     /// Opens an event stream, resuming after `last_event_id` if it is given.
@@ -171,7 +195,7 @@ impl ApiClient {
         last_event_id: Option<&str>,
     ) -> Result<Lines, Failure> {
         let request = self.request(Method::GET, path)?;
-        fetch_lines(match last_event_id {
+        self.fetch_lines(match last_event_id {
             Some(id) => request.header("last-event-id", id),
             None => request,
         })
@@ -179,7 +203,30 @@ impl ApiClient {
     }
 
     pub async fn get_lines(&self, path: &[&str], query: &[(&str, &str)]) -> Result<Lines, Failure> {
-        fetch_lines(self.request(Method::GET, path)?.query(query)).await
+        self.fetch_lines(self.request(Method::GET, path)?.query(query)).await
+    }
+
+    async fn fetch_lines(&self, request: RequestBuilder) -> Result<Lines, Failure> {
+        Ok(Lines { response: self.execute(request).await?, buffer: Vec::new(), is_finished: false })
+    }
+
+    async fn fetch_json<T: DeserializeOwned>(&self, request: RequestBuilder) -> Result<T, Failure> {
+        let response = self.execute(request).await?;
+        response.json().await.map_err(|error| {
+            Failure::Failed(format!("could not read the server's response: {error}"))
+        })
+    }
+
+    async fn execute(&self, request: RequestBuilder) -> Result<Response, Failure> {
+        let response = send(request).await.map_err(|error| {
+            Failure::Unreachable(format!("could not reach the server: {error}"))
+        })?;
+        self.has_responded.store(true, Ordering::Relaxed);
+        if response.status().is_success() {
+            return Ok(response);
+        }
+        let status = response.status();
+        Err(map_error(status, &response.bytes().await.unwrap_or_default()))
     }
 
     fn request(&self, method: Method, path: &[&str]) -> Result<RequestBuilder, Failure> {
@@ -263,29 +310,6 @@ fn load_token(args: &ClientArgs) -> Result<Option<String>, Failure> {
         Err(_) => args.token_file.as_ref().map(read).transpose()?,
     };
     Ok(token.map(|token| token.trim().to_owned()).filter(|token| !token.is_empty()))
-}
-
-async fn fetch_lines(request: RequestBuilder) -> Result<Lines, Failure> {
-    Ok(Lines { response: execute(request).await?, buffer: Vec::new(), is_finished: false })
-}
-
-async fn fetch_json<T: DeserializeOwned>(request: RequestBuilder) -> Result<T, Failure> {
-    let response = execute(request).await?;
-    response
-        .json()
-        .await
-        .map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
-}
-
-async fn execute(request: RequestBuilder) -> Result<Response, Failure> {
-    let response = send(request)
-        .await
-        .map_err(|error| Failure::Unreachable(format!("could not reach the server: {error}")))?;
-    if response.status().is_success() {
-        return Ok(response);
-    }
-    let status = response.status();
-    Err(map_error(status, &response.bytes().await.unwrap_or_default()))
 }
 
 /// Sends a request, and again after a short `Retry-After`. That is safe for changes too, because a

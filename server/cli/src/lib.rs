@@ -18,6 +18,7 @@ mod losses;
 mod moves;
 mod opensaola;
 mod progress;
+mod release;
 mod requests;
 mod run;
 mod self_service;

@@ -1,6 +1,9 @@
 //! Runs each subcommand: sends its requests and prints the result in the chosen format.
 
-use std::io::{IsTerminal, Write};
+use std::{
+    io::{IsTerminal, Write},
+    process::ExitCode,
+};
 
 use menagerie_model::Language;
 use menagerie_wire::{self as wire, Member, Page};
@@ -10,7 +13,7 @@ use serde_json::{Value, json};
 use super::{
     ClientArgs, ClientCommand, Ensembles, Failure, Operations, Output, ZnodeCommand,
     client::{ApiClient, Lines, Reply},
-    clusters, declared, progress,
+    clusters, declared, progress, release,
     requests::bulk,
     self_service::teams,
     table,
@@ -20,8 +23,24 @@ use super::{
 use crate::{alerts, opensaola, requests, znodes};
 
 impl ClientCommand {
+    /// Runs the command, and prints its result or its failure.
+    ///
+    /// `own_document` returns the OpenAPI document of this program's release, as JSON.
+    pub async fn main(&self, args: &ClientArgs, own_document: fn() -> &'static [u8]) -> ExitCode {
+        let client = match ApiClient::new(args) {
+            Ok(client) => client,
+            Err(failure) => return report(&failure),
+        };
+        let Err(failure) = self.run(&client, args).await else { return ExitCode::SUCCESS };
+        let exit_code = report(&failure);
+        if let Some(note) = release::mismatch_note(&client, &failure, own_document).await {
+            eprintln!("menagerie: {note}");
+        }
+        exit_code
+    }
+
     /// Sends the command's requests to the server and prints the result.
-    pub async fn run(&self, args: &ClientArgs) -> Result<(), Failure> {
+    async fn run(&self, client: &ApiClient, args: &ClientArgs) -> Result<(), Failure> {
         let language = args.language.as_deref().map(Language::from_accept_language);
         if language.is_some() || std::io::stdout().is_terminal() {
             words::enable();
@@ -29,15 +48,16 @@ impl ClientCommand {
         if !matches!(self, Self::Ensembles(Ensembles::Watch)) {
             progress::start();
         }
-        let result =
-            wire::language::scope(language.unwrap_or_default(), Box::pin(self.dispatch(args)))
-                .await;
+        let result = wire::language::scope(
+            language.unwrap_or_default(),
+            Box::pin(self.dispatch(client, args)),
+        )
+        .await;
         progress::stop();
         result
     }
 
-    async fn dispatch(&self, args: &ClientArgs) -> Result<(), Failure> {
-        let client = ApiClient::new(args)?;
+    async fn dispatch(&self, client: &ApiClient, args: &ClientArgs) -> Result<(), Failure> {
         let output = args.output;
         match self {
             Self::Ensembles(Ensembles::List { health, cluster, namespace, q }) => {
@@ -49,7 +69,7 @@ impl ClientCommand {
                     .collect();
                 show_list(
                     output,
-                    fetch_all(&client, &["ensembles"], &query).await?,
+                    fetch_all(client, &["ensembles"], &query).await?,
                     table::ensembles,
                 )
             }
@@ -65,14 +85,14 @@ impl ClientCommand {
                 print_lines(client.get_lines(&ensemble_path(ensemble, &["diagnosis"])?, &[]).await?)
                     .await
             }
-            Self::Top(command) => command.run(&client, output).await,
-            Self::Writes(command) => command.run(&client, output).await,
-            Self::Ensembles(Ensembles::Watch) => watch::ensembles(&client, output).await,
-            Self::Change(change) => change.submit(&client, output, false).await,
-            Self::Plan(change) => change.submit(&client, output, true).await,
-            Self::Backups(command) => command.run(&client, output).await,
-            Self::Package(package) => opensaola::package(&client, output, package).await,
-            Self::Operator(operator) => opensaola::operator(&client, output, operator).await,
+            Self::Top(command) => command.run(client, output).await,
+            Self::Writes(command) => command.run(client, output).await,
+            Self::Ensembles(Ensembles::Watch) => watch::ensembles(client, output).await,
+            Self::Change(change) => change.submit(client, output, false).await,
+            Self::Plan(change) => change.submit(client, output, true).await,
+            Self::Backups(command) => command.run(client, output).await,
+            Self::Package(package) => opensaola::package(client, output, package).await,
+            Self::Operator(operator) => opensaola::operator(client, output, operator).await,
             Self::Operations(Operations::List { state }) => {
                 let query: Vec<(&str, &str)> =
                     state.iter().map(|state| ("state", state.as_str())).collect();
@@ -82,31 +102,31 @@ impl ClientCommand {
             Self::Operations(Operations::Get { id }) => {
                 show(output, &client.get(&["operations", id], &[]).await?, table::operation)
             }
-            Self::Operations(Operations::Wait { id }) => wait(&client, output, id).await,
+            Self::Operations(Operations::Wait { id }) => wait(client, output, id).await,
             Self::Operations(Operations::Pause { id }) => {
-                control_operation(&client, output, id, "pause").await
+                control_operation(client, output, id, "pause").await
             }
             Self::Operations(Operations::Continue { id }) => {
-                control_operation(&client, output, id, "continue").await
+                control_operation(client, output, id, "continue").await
             }
             Self::Operations(Operations::Abort { id }) => {
-                control_operation(&client, output, id, "abort").await
+                control_operation(client, output, id, "abort").await
             }
-            Self::Objects(command) => command.run(&client, output).await,
-            Self::Teams(command) => teams::run(&client, output, command).await,
-            Self::Roles(command) => command.run(&client, output).await,
-            Self::Receivers(command) => alerts::run(&client, output, command).await,
-            Self::Requests(command) => requests::run(&client, output, command).await,
-            Self::Bulk(command) => bulk::run(&client, output, command).await,
-            Self::Move(command) => command.run(&client, output).await,
-            Self::Tenants(command) => command.run(&client, output).await,
-            Self::Addresses(command) => command.run(&client, output).await,
-            Self::Clusters(command) => clusters::run(&client, output, command).await,
-            Self::Policies(command) => command.run(&client, output).await,
-            Self::Onboard(command) => command.run(&client, output).await,
-            Self::Apply(command) => command.run(&client, output).await,
-            Self::Diff(command) => command.run(&client, output).await,
-            Self::Get(command) => command.run(&client, output).await,
+            Self::Objects(command) => command.run(client, output).await,
+            Self::Teams(command) => teams::run(client, output, command).await,
+            Self::Roles(command) => command.run(client, output).await,
+            Self::Receivers(command) => alerts::run(client, output, command).await,
+            Self::Requests(command) => requests::run(client, output, command).await,
+            Self::Bulk(command) => bulk::run(client, output, command).await,
+            Self::Move(command) => command.run(client, output).await,
+            Self::Tenants(command) => command.run(client, output).await,
+            Self::Addresses(command) => command.run(client, output).await,
+            Self::Clusters(command) => clusters::run(client, output, command).await,
+            Self::Policies(command) => command.run(client, output).await,
+            Self::Onboard(command) => command.run(client, output).await,
+            Self::Apply(command) => command.run(client, output).await,
+            Self::Diff(command) => command.run(client, output).await,
+            Self::Get(command) => command.run(client, output).await,
             Self::Schema => declared::print_schema(),
             Self::Znodes(ZnodeCommand::Get { ensemble, path })
                 if !args.is_output_chosen && !std::io::stdout().is_terminal() =>
@@ -117,9 +137,16 @@ impl ClientCommand {
                         .await?,
                 )
             }
-            Self::Znodes(command) => znodes::run(&client, output, command).await,
+            Self::Znodes(command) => znodes::run(client, output, command).await,
         }
     }
+}
+
+fn report(failure: &Failure) -> ExitCode {
+    if !matches!(failure, Failure::OutputClosed) {
+        eprintln!("menagerie: {failure}");
+    }
+    failure.exit_code()
 }
 
 /// Fetches every page of a list and returns the items.

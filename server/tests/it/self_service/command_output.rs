@@ -1,7 +1,13 @@
 //! The language and the words of the command's output.
 
+use std::fs;
+
+use axum::{Router, routing::get};
+use tokio::net::TcpListener;
+
 use crate::support::{
-    kube::offline_cluster, shell::Shell, test_server::signed_in_to, users::api_client,
+    environment::repository, kube::offline_cluster, shell::Shell, test_server::signed_in_to,
+    users::api_client,
 };
 
 #[tokio::test(flavor = "multi_thread")]
@@ -35,4 +41,26 @@ async fn piped_table_keeps_timestamps_unless_a_language_is_given() {
     );
     let (_, table) = shell.run(&["policies", "list", "--language", "en"]).await;
     assert!(table.contains(" now ") || table.contains(" ago "), "{table}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn failure_says_that_the_server_is_of_another_release() {
+    let document = fs::read(repository("end2end/released/openapi-8ac5f9c.json")).unwrap();
+    let released = Router::new()
+        .route("/api/v1/openapi.json", get(async move || document))
+        .route("/api/v1/ensembles", get(async || r#"{"items": [{}], "next": null}"#));
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, released).into_future());
+    let (code, error) = Shell::new(&url, "mng_unused").run(&["ensembles", "list"]).await;
+    assert!(code == 1 && error.contains("runs another release"), "{code}: {error}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn failure_names_no_release_if_the_server_has_the_same() {
+    let (server, _database) = signed_in_to(offline_cluster()).await;
+    let viewer = api_client(&server, "viewer", "test/shop").await;
+    let shell = Shell::new(&server.url, &viewer.secret);
+    let (code, error) = shell.run(&["ensembles", "get", "test/lab/zk"]).await;
+    assert!(code == 4 && !error.contains("another release"), "{code}: {error}");
 }
