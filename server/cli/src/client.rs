@@ -8,6 +8,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use backon::{ConstantBuilder, Retryable};
 use menagerie_core::tls::http_client;
 use menagerie_wire::{Problem, language};
 use reqwest::{Body, Client, Method, RequestBuilder, Response, StatusCode, Url};
@@ -109,17 +110,11 @@ impl ApiClient {
         attempt: impl AsyncFn() -> Result<T, Failure>,
     ) -> Result<T, Failure> {
         let start = Instant::now();
-        loop {
-            match attempt().await {
-                Err(failure)
-                    if failure.is_transient() && start.elapsed() < self.timeouts.server =>
-                {
-                    progress::set("Reconnecting to the server");
-                    tokio::time::sleep(RETRY_DELAY).await;
-                }
-                result => return result,
-            }
-        }
+        (|| async { attempt().await })
+            .retry(ConstantBuilder::new().with_delay(RETRY_DELAY).without_max_times())
+            .when(|failure| failure.is_transient() && start.elapsed() < self.timeouts.server)
+            .notify(|_, _| progress::set("Reconnecting to the server"))
+            .await
     }
 
     pub async fn post<T: DeserializeOwned>(
