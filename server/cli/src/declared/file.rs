@@ -6,6 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use menagerie_core::text::decode;
 use menagerie_wire::declared::Declarations;
 use serde_saphyr::{Error as YamlError, MessageFormatter, UserMessageFormatter};
 
@@ -165,17 +166,10 @@ pub fn read_text(source: impl Read) -> io::Result<String> {
     if source.take(limit + 1).read_to_end(&mut bytes)? as u64 > limit {
         return Err(io::Error::other(format!("the file exceeds {MAX_FILE_MIB} MiB")));
     }
-    let text = match bytes.as_slice() {
-        [0xff, 0xfe, rest @ ..] => decode_utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => decode_utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => String::from_utf8(rest.to_vec()).ok(),
-    };
+    let text = io::read_to_string(decode(bytes.as_slice()));
     // The parser would take a NUL for the end of the file.
-    text.filter(|text| !text.contains('\0'))
-        .ok_or_else(|| io::Error::other("the file isn't UTF-8 text: save it as UTF-8"))
-}
-
-fn decode_utf16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> Option<String> {
-    let (pairs, []) = bytes.as_chunks::<2>() else { return None };
-    char::decode_utf16(pairs.iter().copied().map(to_unit)).map(Result::ok).collect()
+    match text {
+        Ok(text) if !text.contains('\0') => Ok(text),
+        _ => Err(io::Error::other("the file isn't UTF-8 text: save it as UTF-8")),
+    }
 }

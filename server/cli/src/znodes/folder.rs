@@ -13,6 +13,7 @@ use std::{
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
+use menagerie_core::text::decode;
 use menagerie_model::znodes::{ZnodePath, change::MAX_DATA_BYTES};
 use menagerie_wire::ZnodeRecord;
 
@@ -193,15 +194,10 @@ fn list_znodes(folder: &Path, on_skip: fn(String)) -> io::Result<BTreeMap<String
 
 fn read_folder(folder: &Path, path: &ZnodePath) -> io::Result<ZnodeRecord> {
     let read_optional = |name| ignore_error(ErrorKind::NotFound, read_data(&folder.join(name)));
-    let acl = String::from_utf8(read_optional(ACL)?)
+    let acl = io::read_to_string(decode(read_optional(ACL)?.as_slice()))
         .map_err(|_| io::Error::other(format!("{ACL} isn't UTF-8")))?;
-    let acl = acl
-        .trim_start_matches('\u{feff}')
-        .lines()
-        .map(str::trim)
-        .filter(|entry| !entry.is_empty())
-        .map(String::from)
-        .collect();
+    let acl =
+        acl.lines().map(str::trim).filter(|entry| !entry.is_empty()).map(String::from).collect();
     let mut znode = ZnodeRecord { acl, ..new_record(path, &read_optional(DATA)?) };
     if folder.join(NULL).exists() {
         znode.null = Some(true);
