@@ -7,7 +7,10 @@ pub(crate) mod users;
 
 use axum::{Extension, Json, http::StatusCode};
 use menagerie_core::context::RequestContext;
-use menagerie_model::access::{TokenId, Verb};
+use menagerie_model::{
+    IntoEnumIterator,
+    access::{TokenId, Verb},
+};
 use menagerie_view::access::token::TokenForm;
 use menagerie_wire::{Binding, Email, Me, NewPassword, NewToken, Page, Secret, Token};
 use serde::Deserialize;
@@ -42,7 +45,7 @@ pub(super) async fn me(Extension(cx): Extension<RequestContext>) -> Json<Me> {
             .chain(temporary.iter().map(Binding::from))
             .collect(),
         limit: rights.limit().map(Into::into),
-        verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).collect(),
+        verbs: Verb::iter().filter(|verb| rights.may_somewhere(*verb)).collect(),
     })
 }
 

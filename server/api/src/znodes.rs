@@ -6,6 +6,7 @@ pub(crate) mod records;
 pub(crate) mod usage;
 
 use axum::Json;
+use menagerie_model::IntoEnumIterator;
 use menagerie_view::znodes::{
     CHILDREN_PAGE_SIZE, ChildrenPage, DisplayMode, ZnodeQuery, compare::CompareQuery,
     search::FindQuery,
@@ -54,7 +55,7 @@ pub(super) async fn get(
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Json<Znode>, ApiError> {
     check_allowed("form", &params.form, |form| {
-        DisplayMode::ALL.iter().any(|candidate| candidate.into_str() == form)
+        DisplayMode::iter().any(|candidate| candidate.into_str() == form)
     })?;
     let form = params.form.unwrap_or_else(|| DisplayMode::Json.into_str().to_owned());
     let query = ZnodeQuery { path: params.path, form, ..ZnodeQuery::default() };

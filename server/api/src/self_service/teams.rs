@@ -5,7 +5,7 @@ use axum::{
     http::header,
     response::{IntoResponse, Response},
 };
-use menagerie_model::{EnsembleName, self_service::capacity::Resource};
+use menagerie_model::{EnsembleName, IntoEnumIterator, self_service::capacity::Resource};
 use menagerie_service::access::validate;
 use menagerie_view::self_service::team::Team;
 use menagerie_wire::{EnsembleUsage, Page, TeamUsage};
@@ -162,7 +162,7 @@ fn to_csv_row(team: &Team) -> String {
         escape_cell(&team.contact),
         team.usage.is_current.to_string(),
     ];
-    for resource in Resource::ALL {
+    for resource in Resource::iter() {
         let unit =
             if matches!(resource, Resource::Memory | Resource::Storage) { 1 << 20 } else { 1 };
         let cell = |amount: u64| amount.div_ceil(unit).to_string();

@@ -1,7 +1,7 @@
 //! Declared ensembles outside Kubernetes, with their credentials.
 
 use menagerie_model::{
-    Verb,
+    EnsembleKind, Verb,
     access::{Scheme, Scope},
 };
 use menagerie_wire::{
@@ -123,7 +123,10 @@ async fn missing_credentials<'a>(
 }
 
 fn path(declared: &EnsembleAddress) -> Result<[&str; 3]> {
-    if !matches!(declared.name.parse(), Ok(Scope::Ensemble(name)) if name.is_by_address()) {
+    if !matches!(
+        declared.name.parse(),
+        Ok(Scope::Ensemble(name)) if name.kind() == EnsembleKind::ByAddress
+    ) {
         return Err(EntryError::new(
             "name",
             format!("`{}` is not by_address/GROUP/NAME", declared.name),

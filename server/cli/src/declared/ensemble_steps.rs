@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use menagerie_model::{
+    IntoEnumIterator,
     actions::{
         ActionKind,
         pod_template::{
@@ -136,7 +137,7 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
         readiness_probe: pods.readiness_probe.clone(),
         ..Pods::default()
     };
-    let initial = PodKey::ALL.into_iter().filter(|key| pod_text(&later, *key).is_none());
+    let initial = PodKey::iter().filter(|key| pod_text(&later, *key).is_none());
     differences.extend(initial.filter_map(|key| {
         Some(Difference::field(format!("pods.{}", key.into_str()), "", pod_text(pods, key)?))
     }));
@@ -185,7 +186,7 @@ fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
     let Some(source) = PodTemplateSource::for_driver(driver, ScalingMethod::Menagerie) else {
         return Ok(());
     };
-    for key in PodKey::ALL.into_iter().filter(|key| pod_text(pods, *key).is_some()) {
+    for key in PodKey::iter().filter(|key| pod_text(pods, *key).is_some()) {
         let error = match (source.path(key), key) {
             (Err(reason), _) => Some(FieldError::Pod(PodFieldError::Refused { reason })),
             (
@@ -270,7 +271,7 @@ fn check_pairs(pods: &Pods) -> Result<()> {
 fn change_pods(declared: &Pods, current: &Pods) -> Option<Step> {
     let mut fields = BTreeMap::new();
     let mut differences = Vec::new();
-    for key in PodKey::ALL {
+    for key in PodKey::iter() {
         let before = pod_text(current, key).unwrap_or_default();
         if let Some(after) =
             pod_text(declared, key).filter(|after| !key.is_equivalent(after, &before))
@@ -313,7 +314,7 @@ fn configure(declared: &Ensemble, current: &[Setting]) -> Result<Option<Step>> {
 }
 
 fn setting_key(name: &str) -> Result<SettingKey> {
-    let known = || SettingKey::ALL.map(SettingKey::key).join(", ");
+    let known = || SettingKey::iter().map(SettingKey::key).collect::<Vec<_>>().join(", ");
     SettingKey::from_key(name).ok_or_else(|| {
         EntryError::new(
             format!("settings.{name}"),

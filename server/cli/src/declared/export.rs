@@ -137,7 +137,7 @@ impl Get {
     async fn ensembles(&self, client: &ApiClient) -> Result<Vec<Ensemble>, Failure> {
         let mut ensembles = Vec::new();
         for (name, row) in self.rows(client).await?.into_iter().filter(|(_, row)| {
-            EnsembleName::new(&row.cluster, &row.namespace, &row.name).has_pods()
+            EnsembleName::new(&row.cluster, &row.namespace, &row.name).kind().has_pods()
         }) {
             let mut template: PodTemplate =
                 client.get(&ensemble_path(&name, &["pod-template"])?, &[]).await?;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand};
 use menagerie_model::{
+    IntoEnumIterator,
     actions::create::Preset,
     form_field::{FieldError, InvalidField},
     self_service::policy::{self, PolicyField},
@@ -171,14 +172,14 @@ fn enter(form: &mut PolicyForm, path: &str, text: &str) -> Result<(), Failure> {
             let keys: Vec<&str> =
                 text.split([',', '\n']).map(str::trim).filter(|key| !key.is_empty()).collect();
             if let Some(&unknown) =
-                keys.iter().find(|key| !Preset::ALL.iter().any(|preset| preset.into_str() == **key))
+                keys.iter().find(|key| !Preset::iter().any(|preset| preset.into_str() == **key))
             {
                 return Err(usage_error(
                     PolicyField::Presets
                         .invalid(FieldError::NotOffered { value: unknown.to_owned() }),
                 ));
             }
-            for preset in Preset::ALL {
+            for preset in Preset::iter() {
                 form.set(
                     preset.into_str(),
                     if keys.contains(&preset.into_str()) { "yes" } else { "" },
@@ -198,7 +199,7 @@ fn enter(form: &mut PolicyForm, path: &str, text: &str) -> Result<(), Failure> {
 }
 
 fn plain_fields() -> impl Iterator<Item = PolicyField> {
-    PolicyField::ALL.into_iter().filter(|field| *field != PolicyField::Rules)
+    PolicyField::iter().filter(|field| *field != PolicyField::Rules)
 }
 
 fn usage_error(InvalidField { field, error }: InvalidField) -> Failure {

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use menagerie_model::ensemble::writes::{self as model, WriteKind};
+use menagerie_model::{
+    IntoEnumIterator,
+    ensemble::writes::{self as model, WriteKind},
+};
 use menagerie_view::ensemble::writes::{self as view, WriteSource, WritesPage};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -127,8 +130,7 @@ pub struct LogGap {
 
 impl From<WritesPage> for Writes {
     fn from(page: WritesPage) -> Self {
-        let kinds =
-            WriteKind::ALL.into_iter().zip(page.kinds).filter(|(_, count)| count.writes > 0);
+        let kinds = WriteKind::iter().zip(page.kinds).filter(|(_, count)| count.writes > 0);
         Self {
             total: page.total().into(),
             path: page.path.into(),

@@ -5,6 +5,7 @@ mod preview;
 use std::collections::BTreeMap;
 
 use menagerie_model::{
+    IntoEnumIterator,
     actions::create::Preset,
     form_field::{FieldError, InvalidField},
     self_service::{
@@ -275,7 +276,7 @@ impl Policy {
 }
 
 fn parse_preset(key: String) -> Result<Preset, InvalidField> {
-    let preset = Preset::ALL.into_iter().find(|preset| preset.into_str() == key);
+    let preset = Preset::iter().find(|preset| preset.into_str() == key);
     preset.ok_or_else(|| PolicyField::Presets.invalid(FieldError::NotOffered { value: key }))
 }
 
