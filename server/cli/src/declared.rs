@@ -18,6 +18,7 @@ mod file;
 mod forecast;
 mod moves;
 mod outline;
+mod pods;
 mod receiver;
 mod schedule;
 mod tenants;

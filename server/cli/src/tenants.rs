@@ -1,28 +1,31 @@
 //! The `tenants` subcommand: shares an ensemble, and creates and changes tenants.
 
+mod table;
+
 use std::time::{Duration, Instant};
 
 use clap::{Args, Subcommand};
 use menagerie_model::{
     EnsembleName, plan::GuardOutcome, self_service::policy::CheckResult, tenants::TenantStage,
-    znodes::escape_invisible,
 };
 use menagerie_wire::{
-    ChangeSecurity, CloseZnodes, DeleteTenant, IsolationCheck, NewTenant, Plan, PolicyDecision,
-    ResizeTenant, SharedEnsemble, Sharing, SharingTerms, Tenant, TenantChange, TenantQuota,
-    ZnodesClosed,
+    ChangeSecurity, CloseZnodes, DeleteTenant, NewTenant, Plan, PolicyDecision, ResizeTenant,
+    Sharing, SharingTerms, Tenant, TenantChange, ZnodesClosed,
 };
 use serde::Serialize;
 
+pub(crate) use self::table::describe_change;
+use self::table::{
+    describe_closing, describe_sharing, describe_tenant, offers_table, tenants_table,
+};
 use crate::{
     Confirm, Failure, Output,
     actions::submit::Submitter,
     client::{ApiClient, Reply},
     requests::{Schedule, submit},
     run::{ensemble_path, fetch_all, show, show_list, split_name},
-    table::{connected_clients, or_dash, policy_checks, table},
+    table::policy_checks,
     wait::POLL_INTERVAL,
-    words::key,
 };
 
 const SECRET_TIMEOUT: Duration = Duration::from_secs(120);
@@ -403,17 +406,6 @@ async fn close(
     reply.map_or(Ok(()), |reply| show(output, &reply, describe_closing))
 }
 
-fn describe_closing(closed: &ZnodesClosed) -> String {
-    let mut lines = vec![closed.effect.clone()];
-    lines.extend(closed.paths.iter().map(|path| format!("open: {}", escape_invisible(path))));
-    lines.extend(
-        (closed.znodes > 0)
-            .then(|| format!("may lose access: {}", connected_clients(&closed.affected))),
-    );
-    lines.extend(closed.changes.iter().map(|number| format!("closed as change {number}")));
-    lines.join("\n")
-}
-
 pub(crate) fn ensure_allowed(plan: &TenantChange) -> Result<(), Failure> {
     ensure_not_refused(plan.policy.as_ref())
 }
@@ -464,121 +456,4 @@ async fn change_logins(
     Submitter { client, output, is_dry_run: false }
         .post(&path, &format!("security {host}"), &change, confirm)
         .await
-}
-
-fn describe_quota(quota: &TenantQuota) -> String {
-    format!("{} znodes, {}", quota.znodes, quota.bytes)
-}
-
-fn describe_check(check: &IsolationCheck) -> String {
-    format!("{}: {}", key(check.outcome), check.message)
-}
-
-pub(crate) fn describe_change(change: &TenantChange) -> Vec<String> {
-    let mut lines = vec![
-        format!("{} at {}, with {}", change.ensemble, change.chroot, describe_quota(&change.quota)),
-        change.effect.clone(),
-    ];
-    lines.extend(
-        change.used.iter().map(|used| {
-            format!("znodes in the chroot: {}, with {} bytes", used.znodes, used.bytes)
-        }),
-    );
-    lines.extend(change.isolation.iter().map(describe_check));
-    lines.extend(
-        change
-            .connected
-            .iter()
-            .map(|connected| format!("connected: {}", connected_clients(connected))),
-    );
-    lines.extend(change.tenant.iter().map(|tenant| format!("Secret: {}", tenant.secret)));
-    lines
-}
-
-fn describe_tenant(tenant: &Tenant) -> String {
-    let mut lines = vec![
-        format!(
-            "{} on {}: {}, {}",
-            tenant.ensemble,
-            tenant.shared_ensemble,
-            tenant.stage.into_str(),
-            tenant.health.into_str()
-        ),
-        format!("connect string: {}", or_dash(tenant.connect_string.as_ref())),
-        format!("Secret: {}", tenant.secret),
-        format!("user in ACLs: sasl:{}", tenant.user),
-        format!("quota: {}", describe_quota(&tenant.quota)),
-    ];
-    lines.extend(
-        tenant
-            .used
-            .iter()
-            .map(|used| format!("used: {} znodes, {} bytes", used.znodes, used.bytes)),
-    );
-    lines.extend(tenant.rotating.then(|| "An older password is still valid.".to_owned()));
-    lines.extend(tenant.failure.clone());
-    lines.join("\n")
-}
-
-fn describe_sharing(sharing: &Sharing) -> String {
-    let teams = sharing
-        .terms
-        .as_ref()
-        .map(|terms| terms.teams.join(", "))
-        .filter(|teams| !teams.is_empty());
-    let mut lines = vec![format!("shared with: {}", teams.as_deref().unwrap_or("nobody"))];
-    if let Some(terms) = &sharing.terms {
-        lines.push(format!(
-            "default quota: {} znodes, {}",
-            or_dash(terms.default_znodes),
-            or_dash(terms.default_bytes.as_ref())
-        ));
-        lines.push(format!(
-            "maximum quota: {} znodes, {}",
-            or_dash(terms.max_znodes),
-            or_dash(terms.max_bytes.as_ref())
-        ));
-        lines.push(format!(
-            "spare logins: {}; a refill adds {} and removes {}",
-            sharing.ready_logins,
-            sharing.add_users.len(),
-            sharing.remove_users.len()
-        ));
-    }
-    lines.extend(sharing.needs_isolation.then(|| {
-        "The members don't keep tenants apart yet. A refill makes them do so.".to_owned()
-    }));
-    lines.extend(sharing.isolation.iter().map(describe_check));
-    lines.extend((!sharing.tenants.is_empty()).then(|| tenants_table(&sharing.tenants)));
-    lines.join("\n")
-}
-
-fn tenants_table(tenants: &[Tenant]) -> String {
-    let mut table = table(&["TENANT", "ON", "STAGE", "HEALTH", "ZNODES", "QUOTA"]);
-    for Tenant { ensemble, shared_ensemble, stage, health, used, quota, .. } in tenants {
-        table.add_row([
-            ensemble,
-            shared_ensemble,
-            &key(stage),
-            &key(health),
-            &or_dash(used.as_ref().map(|used| used.znodes)),
-            &describe_quota(quota),
-        ]);
-    }
-    table.trim_fmt()
-}
-
-fn offers_table(offers: &[SharedEnsemble]) -> String {
-    let mut table = table(&["ENSEMBLE", "NAMESPACES", "DEFAULT", "MAXIMUM"]);
-    for offer in offers {
-        let namespaces =
-            if offer.namespaces.is_empty() { "*".to_owned() } else { offer.namespaces.join(", ") };
-        table.add_row([
-            &offer.ensemble,
-            &namespaces,
-            &describe_quota(&offer.default_quota),
-            &describe_quota(&offer.max_quota),
-        ]);
-    }
-    table.trim_fmt()
 }

@@ -5,10 +5,12 @@ mod data_dir;
 mod export;
 mod folder;
 mod import;
+mod restore;
 pub(crate) mod run;
 mod schedule;
 mod source;
 mod submit;
+mod table;
 
 use std::path::PathBuf;
 

@@ -39,6 +39,7 @@ pub use access::user::{
     Account, Email, NewAccount, NewBinding, NewPassword, NewRoleRequest, Session,
 };
 pub use access::{Binding, Me, NewToken, Secret, Token};
+pub use actions::create::NewEnsemble;
 pub use actions::plan::{
     GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision, PolicyTiming,
 };
@@ -46,8 +47,8 @@ pub use actions::pod_template::{PodField, PodTemplate};
 pub use actions::security::{ChangeSecurity, Password, Security};
 pub use actions::settings::{Setting, Settings};
 pub use actions::{
-    ChangePodTemplate, Configure, Confirm, Delete, ExpandVolumes, FieldValue, NewEnsemble,
-    ReplaceMember, Restart, RestartStrategy, ScaleTo, SettingValue, UpgradeTo,
+    ChangePodTemplate, Configure, Confirm, Delete, ExpandVolumes, FieldValue, ReplaceMember,
+    Restart, RestartStrategy, ScaleTo, SettingValue, UpgradeTo,
 };
 pub use addresses::{Address, AllowedAddress, SaveAddress};
 pub use alerts::receiver::{AllowedHost, Delivery, Receiver, ReceiverPreview, ReceiverSettings};

@@ -14,9 +14,10 @@ use menagerie_wire::{
 };
 
 use super::{
-    ensemble_steps::{Current, Step, matching_field, steps, to_pods},
+    ensemble_steps::{Current, Step, matching_field, steps},
     entry::{Context, Difference, EntryError, Outcome, Result},
     ignore_closed_output, none_if,
+    pods::to_pods,
 };
 use crate::{
     Failure,

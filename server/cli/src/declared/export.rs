@@ -15,7 +15,7 @@ use menagerie_wire::{
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{binding::is_declarable, ensemble_steps::to_pods, none_if, to_yaml};
+use super::{binding::is_declarable, none_if, pods::to_pods, to_yaml};
 use crate::{
     Failure, Output,
     client::ApiClient,

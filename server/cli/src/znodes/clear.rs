@@ -6,16 +6,17 @@ use menagerie_wire::{ChildrenCleared, ClearZnode, ZnodeChangeResult};
 use serde_json::json;
 
 use super::{
-    super::{
-        Failure, Output,
-        client::{ApiClient, Reply},
-        progress,
-        run::{ensemble_path, show},
-        table::{self, or_dash},
-    },
     TargetArgs,
     run::{confirm, fetch_stat},
     submit::{interrupted, too_many_batches},
+    table,
+};
+use crate::{
+    Failure, Output,
+    client::{ApiClient, Reply},
+    progress,
+    run::{ensemble_path, show},
+    table::or_dash,
 };
 
 #[derive(Args, Debug)]

@@ -9,13 +9,13 @@ use menagerie_model::znodes::{
 use menagerie_wire::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
 use serde_json::json;
 
+use super::table;
 use super::{
     super::{
         Failure, Output,
         client::{ApiClient, Reply},
         progress,
         run::{ensemble_path, show},
-        table,
     },
     ImportArgs,
     submit::{interrupted, too_many_batches},
