@@ -72,7 +72,10 @@ pub(super) async fn create(
 /// Declares the endpoint of each action on an existing ensemble: its last path segment, its
 /// operation ID, its body and its input.
 macro_rules! actions {
-    ($($(#[doc = $doc:tt])+ $handler:ident($segment:tt, $id:tt, $body:ident: $Body:ident) => $input:expr;)*) => {
+    ($(
+        $(#[doc = $doc:tt])+
+        $handler:ident($segment:tt, $id:tt, $body:ident: $Body:ident) => $input:expr;
+    )*) => {
         $(
             $(#[doc = $doc])+
             #[utoipa::path(
@@ -104,7 +107,8 @@ macro_rules! actions {
                 ApiJson($body): ApiJson<$Body>,
             ) -> Result<Response, ApiError> {
                 let input = ActionInput::from($input);
-                plan_or_start(caller, path, params, &headers, input, Confirm { reason: $body.reason, plan: $body.plan }).await
+                let confirm = Confirm { reason: $body.reason, plan: $body.plan };
+                plan_or_start(caller, path, params, &headers, input, confirm).await
             }
         )*
 
@@ -137,19 +141,24 @@ actions! {
 
     /// Replaces a permanently lost member. Its remaining objects are deleted, and the new member
     /// syncs from the others.
-    replace("replace", "replaceMember", body: ReplaceMember) => Intent::Replace { myid: body.member };
+    replace("replace", "replaceMember", body: ReplaceMember) =>
+        Intent::Replace { myid: body.member };
 
     /// Expands the members' volumes while they are in use, and brings back members whose disks were
     /// full.
-    expand_volumes("expand-volumes", "expandVolumes", body: ExpandVolumes) =>
-        ExpandForm::for_review(if body.log { VolumePurpose::Log } else { VolumePurpose::Data }, &body.storage);
+    expand_volumes("expand-volumes", "expandVolumes", body: ExpandVolumes) => expand_form(&body);
 
     /// Replaces all data of one of Menagerie's own ensembles with that of an exact backup, or of a
     /// time in its shipped logs.
     ///
     /// The present data is saved first. The caller must also administer the source.
     restore("restore", "restoreEnsemble", body: RestoreTo) =>
-        RestorePointForm { source: body.source, time: body.time, backup: body.backup, review: false };
+        RestorePointForm {
+            source: body.source,
+            time: body.time,
+            backup: body.backup,
+            review: false,
+        };
 
     /// Rebuilds one of Menagerie's own ensembles that has lost its quorum for good, from the most
     /// recent volume or exact backup.
@@ -178,7 +187,13 @@ actions! {
 
     /// Changes the pod template and replaces every pod: one at a time with the leader last, or
     /// through the ensemble's operator.
-    change_pod_template("pod-template", "changePodTemplate", body: ChangePodTemplate) => pod_template::to_form(&body)?;
+    change_pod_template("pod-template", "changePodTemplate", body: ChangePodTemplate) =>
+        pod_template::to_form(&body)?;
+}
+
+fn expand_form(body: &ExpandVolumes) -> ExpandForm {
+    let purpose = if body.log { VolumePurpose::Log } else { VolumePurpose::Data };
+    ExpandForm::for_review(purpose, &body.storage)
 }
 
 fn restart_intent(body: &Restart) -> Result<Intent, Error> {

@@ -5,8 +5,8 @@ use menagerie_model::{
     ensemble::explanation::ClueSource, plan::PlanVerdict, znodes::escape_invisible,
 };
 use menagerie_wire::{
-    Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision, SessionClient,
-    Time, language::messages,
+    Clue, Ensemble, EnsembleRow, Member, Operation, OperationRow, Plan, PolicyDecision,
+    SessionClient, Time, language::messages,
 };
 
 use crate::words::{self, ago, key, label};
@@ -33,12 +33,10 @@ pub(super) fn connected_clients(connected: &menagerie_wire::ConnectedClients) ->
 /// Names the client behind a session, with its user.
 pub(super) fn client_name(client: Option<&SessionClient>) -> String {
     let Some(SessionClient { name, user, .. }) = client else { return "(never seen)".to_owned() };
-    escape_invisible(
-        &user
-            .as_ref()
-            .filter(|user| *user != name)
-            .map_or_else(|| name.clone(), |user| format!("{name} (user {user})")),
-    )
+    match user {
+        Some(user) if user != name => escape_invisible(&format!("{name} (user {user})")),
+        _ => escape_invisible(name),
+    }
 }
 
 pub(super) fn yes_no(flag: bool) -> String {
@@ -104,29 +102,23 @@ fn finding(
     origin: &str,
 ) -> String {
     let text = &messages().finding.explanation;
-    let evidence = diagnosis.evidence.iter().map(|clue| {
-        let source = match clue.source {
-            ClueSource::Znode | ClueSource::Client => clue.source,
-            _ => ClueSource::Log,
-        };
-        let quote =
-            clue.text.as_deref().map_or_else(|| (text.hidden)(source).to_owned(), escape_invisible);
-        format!(
-            "{} {}, {}: {quote}",
-            clue.at,
-            (messages().timeline.member)(clue.member),
-            clue.source.into_str()
-        )
-    });
-    let consequences =
-        diagnosis.consequences.iter().map(|fact| format!("{} {fact}", text.consequences));
-    let runbook = format!("{}: {origin}{runbook}", messages().shell.runbook);
-    let details: Vec<String> = evidence
-        .chain(diagnosis.cause_unknown.clone())
-        .chain(consequences)
-        .chain([runbook])
-        .collect();
-    std::iter::once(format!("\n{fact} {advice}")).chain(details).collect::<Vec<_>>().join("\n    ")
+    let mut lines = vec![format!("\n{fact} {advice}")];
+    lines.extend(diagnosis.evidence.iter().map(clue));
+    lines.extend(diagnosis.cause_unknown.clone());
+    lines.extend(diagnosis.consequences.iter().map(|fact| format!("{} {fact}", text.consequences)));
+    lines.push(format!("{}: {origin}{runbook}", messages().shell.runbook));
+    lines.join("\n    ")
+}
+
+fn clue(clue: &Clue) -> String {
+    let hidden = messages().finding.explanation.hidden;
+    let quote = match (&clue.text, clue.source) {
+        (Some(text), _) => escape_invisible(text),
+        (None, ClueSource::Znode | ClueSource::Client) => hidden(clue.source).to_owned(),
+        (None, _) => hidden(ClueSource::Log).to_owned(),
+    };
+    let member = (messages().timeline.member)(clue.member);
+    format!("{} {member}, {}: {quote}", clue.at, clue.source.into_str())
 }
 
 pub fn plan(plan: &Plan) -> String {

@@ -98,14 +98,14 @@ pub fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
 }
 
 fn visitor(headers: &HeaderMap, extensions: &Extensions, config: &SessionConfig) -> Visitor {
-    let peer = || {
-        extensions
-            .get::<ConnectInfo<PeerIp>>()
-            .map_or("unknown", |ConnectInfo(PeerIp(ip))| ip)
-            .to_owned()
-    };
     let forwarded = if config.trust_forwarded_for { forwarded_ip(headers) } else { None };
-    let origin = forwarded.map_or_else(peer, |ip| ip.to_canonical().to_string());
+    let origin = if let Some(ip) = forwarded {
+        ip.to_canonical().to_string()
+    } else if let Some(ConnectInfo(PeerIp(ip))) = extensions.get::<ConnectInfo<PeerIp>>() {
+        ip.to_string()
+    } else {
+        "unknown".to_owned()
+    };
     Visitor {
         origin,
         request_id: extensions.get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default(),

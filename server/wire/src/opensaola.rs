@@ -8,7 +8,10 @@ mod update;
 
 pub use change::{ChangeState, ConfirmPackage, PackageChange, PackageChangeKind, PackageWrite};
 pub use check::{PackageCheck, PackageError, ReplacedPackage};
-use menagerie_model::opensaola::{PackageAction, PackageRow, PackageState};
+use menagerie_model::{
+    EnsembleName,
+    opensaola::{PackageAction, PackageRow, PackageState},
+};
 pub use operator::{FieldOverride, NewOperator, OperatorChange};
 pub use platform::{PlatformAction, PlatformOperator};
 use serde::{Deserialize, Serialize};
@@ -68,18 +71,22 @@ pub struct PackageUser {
     pub name: String,
 }
 
+impl PackageUser {
+    /// Parses `namespace/name`.
+    fn parse(text: &str) -> Option<Self> {
+        let (namespace, name) = text.split_once('/')?;
+        Some(Self { namespace: namespace.into(), name: name.into() })
+    }
+}
+
+impl From<EnsembleName> for PackageUser {
+    fn from(name: EnsembleName) -> Self {
+        Self { namespace: name.namespace, name: name.name }
+    }
+}
+
 impl Package {
     pub fn from_row(cluster: &str, row: PackageRow) -> Self {
-        let user = |name: menagerie_model::EnsembleName| PackageUser {
-            namespace: name.namespace,
-            name: name.name,
-        };
-        let operator = |name: &String| {
-            name.split_once('/').map(|(namespace, name)| PackageUser {
-                namespace: namespace.into(),
-                name: name.into(),
-            })
-        };
         Self {
             cluster: cluster.to_owned(),
             name: row.name,
@@ -87,8 +94,8 @@ impl Package {
             state: row.state,
             threatens: row.would_replace,
             errors: row.errors,
-            users: row.users.into_iter().map(user).collect(),
-            operators: row.operators.iter().filter_map(operator).collect(),
+            users: row.users.into_iter().map(PackageUser::from).collect(),
+            operators: row.operators.iter().filter_map(|name| PackageUser::parse(name)).collect(),
             deeds: row.actions,
         }
     }

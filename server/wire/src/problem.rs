@@ -67,20 +67,24 @@ impl Problem {
     /// Describes an error kind in the caller's language.
     pub fn new(kind: &AppError) -> Self {
         let message = (messages().problem.describe)(kind);
-        let (field, operation, request_id) = match kind {
+        let field = match kind {
             AppError::Invalid { field: Field::Policy(field), .. } => {
-                (Some(crate::Policy::path_of(*field).to_owned()), None, None)
+                Some(crate::Policy::path_of(*field).to_owned())
             }
             AppError::Invalid { field: Field::Grantees(role), .. } => {
-                (Some(format!("roles.{}", role.into_str())), None, None)
+                Some(format!("roles.{}", role.into_str()))
             }
-            AppError::Invalid { field, .. } => (Some(field.key().to_owned()), None, None),
-            AppError::BadParameter { name, .. } => (Some(name.clone()), None, None),
-            AppError::Busy { operation } => (None, Some(operation.0.clone()), None),
-            AppError::Internal { request_id } => {
-                (None, None, Some(request_id.clone()).filter(|id| !id.is_empty()))
-            }
-            _ => (None, None, None),
+            AppError::Invalid { field, .. } => Some(field.key().to_owned()),
+            AppError::BadParameter { name, .. } => Some(name.clone()),
+            _ => None,
+        };
+        let operation = match kind {
+            AppError::Busy { operation } => Some(operation.0.clone()),
+            _ => None,
+        };
+        let request_id = match kind {
+            AppError::Internal { request_id } if !request_id.is_empty() => Some(request_id.clone()),
+            _ => None,
         };
         let skipped = match kind {
             AppError::ZnodeBlocked {

@@ -61,6 +61,12 @@ struct Format {
     format_line: fn(&AuditEvent) -> String,
 }
 
+impl Format {
+    fn lines(&self, events: Vec<impl Into<AuditEvent>>) -> String {
+        events.into_iter().map(|event| (self.format_line)(&event.into())).collect()
+    }
+}
+
 const CSV: Format = Format {
     content_disposition: "attachment; filename=\"audit.csv\"",
     content_type: "text/csv; charset=utf-8",
@@ -84,14 +90,13 @@ async fn stream_export(
     // response.
     let (events, mut next) = services.audit().export_audit(&cx, &query).await?;
     let chunks = async_stream::stream! {
-        let format_batch = |events: Vec<_>| events.into_iter().map(|event| (format.format_line)(&AuditEvent::from(event))).collect::<String>();
-        yield Ok::<_, Error>(format!("{}{}", format.header_row, format_batch(events)));
+        yield Ok::<_, Error>(format!("{}{}", format.header_row, format.lines(events)));
         while let Some(before) = next {
             query.before = before.to_string();
             match services.audit().export_audit(&cx, &query).await {
                 Ok((events, next_before)) => {
                     next = next_before;
-                    yield Ok(format_batch(events));
+                    yield Ok(format.lines(events));
                 }
                 // Abort the connection, so that the client can't mistake a truncated file for a
                 // complete one.

@@ -53,11 +53,6 @@ pub async fn rehearse(
     let endpoint = ensemble_path(&args.ensemble, &["rehearsals"])?;
     let mut rehearsal: Reply<Rehearsal> =
         client.post(&endpoint, &[], &Rehearse { namespace: args.namespace.clone() }).await?;
-    // A removal that waits may do so for days.
-    let is_waited_for = |body: &Rehearsal| {
-        body.state == RehearsalState::Running
-            || body.stage != RehearsalStage::Ended && body.delay.is_none() && !body.has_leftovers
-    };
     while is_waited_for(&rehearsal.body) {
         progress::set(format!(
             "Rehearsing in {}: {}",
@@ -81,6 +76,14 @@ pub async fn rehearse(
     } else {
         Err(Failure::Failed("the restore wasn't proven".into()))
     }
+}
+
+/// A removal that waits may do so for days, so the command doesn't wait for that.
+fn is_waited_for(rehearsal: &Rehearsal) -> bool {
+    let is_removing = rehearsal.stage != RehearsalStage::Ended
+        && rehearsal.delay.is_none()
+        && !rehearsal.has_leftovers;
+    rehearsal.state == RehearsalState::Running || is_removing
 }
 
 pub async fn schedule(

@@ -43,23 +43,24 @@ pub async fn apply(cx: &Context<'_>, backups: &Backups) -> Result<Outcome> {
 
 /// Returns whether the files turn on this ensemble's backups, by its own entry or by a policy.
 pub fn are_turned_on(cx: &Context<'_>, ensemble: &str) -> bool {
-    let covers = |scope: &str| {
-        matches!(
-            (scope.parse::<Scope>(), ensemble.parse()),
-            (Ok(scope), Ok(ensemble)) if scope.contains(&ensemble)
-        )
-    };
-    cx.files.iter().any(|file| {
-        file.content
-            .backups
-            .iter()
-            .any(|entry| entry.ensemble == ensemble && entry.mode != mode::BackupMode::INHERITED)
-            || file
-                .content
-                .policies
-                .iter()
-                .any(|policy| !policy.backups.is_empty() && covers(&policy.scope))
-    })
+    let has_own_mode = cx
+        .files
+        .iter()
+        .flat_map(|file| &file.content.backups)
+        .any(|entry| entry.ensemble == ensemble && entry.mode != mode::BackupMode::INHERITED);
+    let has_policy = cx
+        .files
+        .iter()
+        .flat_map(|file| &file.content.policies)
+        .any(|policy| !policy.backups.is_empty() && covers(&policy.scope, ensemble));
+    has_own_mode || has_policy
+}
+
+fn covers(scope: &str, ensemble: &str) -> bool {
+    match (scope.parse::<Scope>(), ensemble.parse()) {
+        (Ok(scope), Ok(ensemble)) => scope.contains(&ensemble),
+        _ => false,
+    }
 }
 
 fn path(backups: &Backups) -> Result<Vec<&str>> {

@@ -29,14 +29,9 @@ pub async fn plan(client: &ApiClient, binding: &Binding) -> Result<Vec<Differenc
     // Granting has no dry run, so this foresees the server's refusal.
     let scope = parse_scope(binding)?;
     let caller: Caller = client.get(&["me"], &[]).await?;
-    let administers = |held: &wire::Binding| {
-        let covers = held
-            .scope
-            .parse::<Scope>()
-            .is_ok_and(|held| held.path().is_none() && held.contains(&scope));
-        covers && held.role == Role::Admin && held.expires_at.is_none()
-    };
-    if !(caller.bindings.iter().any(administers) && caller.limit.iter().all(administers)) {
+    let is_administrator = caller.bindings.iter().any(|held| administers(held, &scope));
+    let is_within_limit = caller.limit.iter().all(|limit| administers(limit, &scope));
+    if !is_administrator || !is_within_limit {
         return Err(EntryError::new(
             "scope",
             format!("granting a role takes a permanent administrator of {scope}"),
@@ -48,6 +43,13 @@ pub async fn plan(client: &ApiClient, binding: &Binding) -> Result<Vec<Differenc
             Difference::field("role", "", &binding.role)
         }
     }])
+}
+
+/// Returns whether a binding makes a permanent administrator of the scope.
+fn administers(held: &wire::Binding, scope: &Scope) -> bool {
+    let Ok(held_scope) = held.scope.parse::<Scope>() else { return false };
+    let covers = held_scope.path().is_none() && held_scope.contains(scope);
+    covers && held.role == Role::Admin && held.expires_at.is_none()
 }
 
 pub async fn apply(client: &ApiClient, binding: &Binding) -> Result<Outcome> {
@@ -105,17 +107,14 @@ async fn find_missing(client: &ApiClient, binding: &Binding) -> Result<Option<Mi
         }
         (None, Some(group)) => {
             let rules: Vec<GroupRule> = fetch_all(client, &["group-rules"], &[]).await?;
-            Ok(
-                match rules
-                    .into_iter()
-                    .find(|rule| rule.group == group && rule.role == role && rule.scope == scope)
-                {
-                    Some(rule) => {
-                        (!rule.in_force).then_some(Missing::Enforcement { rule_id: rule.id })
-                    }
-                    None => Some(Missing::Rule { group: group.to_owned() }),
-                },
-            )
+            let rule = rules
+                .into_iter()
+                .find(|rule| rule.group == group && rule.role == role && rule.scope == scope);
+            Ok(match rule {
+                Some(rule) if rule.in_force => None,
+                Some(rule) => Some(Missing::Enforcement { rule_id: rule.id }),
+                None => Some(Missing::Rule { group: group.to_owned() }),
+            })
         }
         _ => Err(EntryError::new("", "give either `account` or `group`")),
     }

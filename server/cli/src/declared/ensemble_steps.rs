@@ -57,29 +57,30 @@ pub struct Step {
 pub fn steps(declared: &Ensemble, current: Option<&Current>) -> Result<Vec<Step>> {
     check_pairs(&declared.pods)?;
     let Some(current) = current else { return creation(declared) };
-    let single = |action, field: &'static str, before: String, after: String, value: Value| {
-        (before != after).then(|| Step {
-            action,
-            field,
-            body: json!({ field: value }),
-            differences: vec![Difference::field(field, before, after)],
-        })
-    };
-    let upgrade = declared.version.as_ref().and_then(|to| {
-        single(ActionKind::Upgrade, "version", current.version.clone(), to.clone(), json!(to))
-    });
-    let scale = declared.members.and_then(|to| {
-        single(ActionKind::Scale, "members", current.members.to_string(), to.to_string(), json!(to))
-    });
-    Ok([
-        upgrade,
-        change_pods(&declared.pods, &current.pods),
-        configure(declared, &current.settings)?,
-        scale,
-    ]
-    .into_iter()
-    .flatten()
-    .collect())
+    let mut steps = Vec::new();
+    if let Some(version) = &declared.version
+        && *version != current.version
+    {
+        steps.push(Step {
+            action: ActionKind::Upgrade,
+            field: "version",
+            body: json!({ "version": version }),
+            differences: vec![Difference::field("version", &current.version, version)],
+        });
+    }
+    steps.extend(change_pods(&declared.pods, &current.pods));
+    steps.extend(configure(declared, &current.settings)?);
+    if let Some(members) = declared.members
+        && members != current.members
+    {
+        steps.push(Step {
+            action: ActionKind::Scale,
+            field: "members",
+            body: json!({ "members": members }),
+            differences: vec![Difference::field("members", current.members, members)],
+        });
+    }
+    Ok(steps)
 }
 
 /// Returns the field that an action changes, if the entry declares it and no step changes it.
@@ -88,15 +89,17 @@ pub fn matching_field(
     steps: &[Step],
     action: ActionKind,
 ) -> Option<&'static str> {
-    let fields = [
-        (ActionKind::Create, "name", true),
-        (ActionKind::Upgrade, "version", declared.version.is_some()),
-        (ActionKind::PodTemplate, "pods", declared.pods != Pods::default()),
-        (ActionKind::Configure, "settings", !declared.settings.is_empty()),
-        (ActionKind::Scale, "members", declared.members.is_some()),
-    ];
-    let (kind, field, is_declared) = fields.into_iter().find(|(kind, ..)| *kind == action)?;
-    (is_declared && steps.iter().all(|step| step.action != kind)).then_some(field)
+    if steps.iter().any(|step| step.action == action) {
+        return None;
+    }
+    match action {
+        ActionKind::Create => Some("name"),
+        ActionKind::Upgrade if declared.version.is_some() => Some("version"),
+        ActionKind::PodTemplate if declared.pods != Pods::default() => Some("pods"),
+        ActionKind::Configure if !declared.settings.is_empty() => Some("settings"),
+        ActionKind::Scale if declared.members.is_some() => Some("members"),
+        _ => None,
+    }
 }
 
 /// Returns the creation, and then the steps for what it can't set. Those can't have a dry run yet,
@@ -175,11 +178,10 @@ fn creation(declared: &Ensemble) -> Result<Vec<Step>> {
         read_only_root: pods.read_only_root.clone(),
         ..NewEnsemble::default()
     });
-    let create = Step { action: ActionKind::Create, field: "", body, differences };
-    Ok([Some(create), change_pods(&later, &Pods::default()), configure(declared, &[])?]
-        .into_iter()
-        .flatten()
-        .collect())
+    let mut steps = vec![Step { action: ActionKind::Create, field: "", body, differences }];
+    steps.extend(change_pods(&later, &Pods::default()));
+    steps.extend(configure(declared, &[])?);
+    Ok(steps)
 }
 
 fn check_new_pods(pods: &Pods, driver: DriverKind) -> Result<()> {
@@ -273,8 +275,8 @@ fn change_pods(declared: &Pods, current: &Pods) -> Option<Step> {
     let mut differences = Vec::new();
     for key in PodKey::iter() {
         let before = pod_text(current, key).unwrap_or_default();
-        if let Some(after) =
-            pod_text(declared, key).filter(|after| !key.is_equivalent(after, &before))
+        if let Some(after) = pod_text(declared, key)
+            && !key.is_equivalent(&after, &before)
         {
             differences.push(Difference::field(format!("pods.{}", key.into_str()), before, &after));
             fields.insert(key.into_str(), after);
@@ -314,11 +316,11 @@ fn configure(declared: &Ensemble, current: &[Setting]) -> Result<Option<Step>> {
 }
 
 fn setting_key(name: &str) -> Result<SettingKey> {
-    let known = || SettingKey::iter().map(SettingKey::key).collect::<Vec<_>>().join(", ");
     SettingKey::from_key(name).ok_or_else(|| {
+        let known: Vec<&str> = SettingKey::iter().map(SettingKey::key).collect();
         EntryError::new(
             format!("settings.{name}"),
-            format!("unknown setting, expected one of {}", known()),
+            format!("unknown setting, expected one of {}", known.join(", ")),
         )
     })
 }

@@ -12,17 +12,6 @@ use crate::{Failure, run::ensemble_path};
 
 pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Difference>> {
     let path = path(schedule)?;
-    let new_fields = || {
-        vec![
-            Difference::field("everyHours", "", schedule.every_hours),
-            Difference::field("keep", "", schedule.keep),
-        ]
-    };
-    // The server knows no schedule until an earlier entry has turned on backups.
-    let is_turned_on_later = |failure: &Failure| {
-        matches!(failure, Failure::Refused(problem) if problem.kind == "backup_blocked")
-            && backups::are_turned_on(cx, &schedule.ensemble)
-    };
     let current = match none_if("no_ensemble", cx.client.get::<BackupSchedule>(&path, &[]).await) {
         Ok(Some(current)) => current,
         Ok(None) => {
@@ -37,23 +26,29 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
                 .await
             {
                 Ok(_) => {}
-                Err(failure) if is_turned_on_later(&failure) => check_ranges(schedule)?,
+                Err(failure) if is_turned_on_later(cx, schedule, &failure) => {
+                    check_ranges(schedule)?
+                }
                 Err(failure) => return Err(failure.into()),
             }
-            return Ok(new_fields());
+            return Ok(new_fields(schedule));
         }
-        Err(failure) if is_turned_on_later(&failure) => {
-            return check_ranges(schedule).map(|()| new_fields());
+        Err(failure) if is_turned_on_later(cx, schedule, &failure) => {
+            return check_ranges(schedule).map(|()| new_fields(schedule));
         }
         Err(failure) => return Err(failure.into()),
     };
-    let fields = [
-        ("everyHours", current.every_hours, schedule.every_hours),
-        ("keep", current.keep, schedule.keep),
-    ];
-    let changed = fields.into_iter().filter(|(_, before, after)| before != after);
-    let mut differences: Vec<_> =
-        changed.map(|(field, before, after)| Difference::field(field, before, after)).collect();
+    let mut differences = Vec::new();
+    if current.every_hours != schedule.every_hours {
+        differences.push(Difference::field(
+            "everyHours",
+            current.every_hours,
+            schedule.every_hours,
+        ));
+    }
+    if current.keep != schedule.keep {
+        differences.push(Difference::field("keep", current.keep, schedule.keep));
+    }
     // Equal values are stored too, or a lower default would later delete backups that the entry
     // says to keep.
     if current.status.is_some_and(|status| status.source == ConfigSource::File) {
@@ -78,6 +73,19 @@ pub async fn plan(cx: &Context<'_>, schedule: &Schedule) -> Result<Vec<Differenc
         }
     }
     Ok(differences)
+}
+
+fn new_fields(schedule: &Schedule) -> Vec<Difference> {
+    vec![
+        Difference::field("everyHours", "", schedule.every_hours),
+        Difference::field("keep", "", schedule.keep),
+    ]
+}
+
+/// The server knows no schedule until an earlier entry has turned on backups.
+fn is_turned_on_later(cx: &Context<'_>, schedule: &Schedule, failure: &Failure) -> bool {
+    matches!(failure, Failure::Refused(problem) if problem.kind == "backup_blocked")
+        && backups::are_turned_on(cx, &schedule.ensemble)
 }
 
 fn check_ranges(schedule: &Schedule) -> Result<()> {

@@ -59,7 +59,9 @@ pub(super) fn describe_tenant(tenant: &Tenant) -> String {
             .iter()
             .map(|used| format!("used: {} znodes, {} bytes", used.znodes, used.bytes)),
     );
-    lines.extend(tenant.rotating.then(|| "An older password is still valid.".to_owned()));
+    if tenant.rotating {
+        lines.push("An older password is still valid.".to_owned());
+    }
     lines.extend(tenant.failure.clone());
     lines.join("\n")
 }
@@ -89,11 +91,15 @@ pub(super) fn describe_sharing(sharing: &Sharing) -> String {
             sharing.remove_users.len()
         ));
     }
-    lines.extend(sharing.needs_isolation.then(|| {
-        "The members don't keep tenants apart yet. A refill makes them do so.".to_owned()
-    }));
+    if sharing.needs_isolation {
+        lines.push(
+            "The members don't keep tenants apart yet. A refill makes them do so.".to_owned(),
+        );
+    }
     lines.extend(sharing.isolation.iter().map(describe_check));
-    lines.extend((!sharing.tenants.is_empty()).then(|| tenants_table(&sharing.tenants)));
+    if !sharing.tenants.is_empty() {
+        lines.push(tenants_table(&sharing.tenants));
+    }
     lines.join("\n")
 }
 
@@ -130,10 +136,9 @@ pub(super) fn offers_table(offers: &[SharedEnsemble]) -> String {
 pub(super) fn describe_closing(closed: &ZnodesClosed) -> String {
     let mut lines = vec![closed.effect.clone()];
     lines.extend(closed.paths.iter().map(|path| format!("open: {}", escape_invisible(path))));
-    lines.extend(
-        (closed.znodes > 0)
-            .then(|| format!("may lose access: {}", connected_clients(&closed.affected))),
-    );
+    if closed.znodes > 0 {
+        lines.push(format!("may lose access: {}", connected_clients(&closed.affected)));
+    }
     lines.extend(closed.changes.iter().map(|number| format!("closed as change {number}")));
     lines.join("\n")
 }

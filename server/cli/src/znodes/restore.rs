@@ -83,23 +83,20 @@ async fn find_restore(
 }
 
 fn restore_warnings(restore: &Restore) -> String {
-    let substituted = format!("{} znodes have the substitute ACL", restore.substituted);
-    let warnings = [
-        (restore.substituted != 0, substituted.as_str()),
-        (
-            !restore.has_counters,
-            "this backup has no sequence counters, so numbers of sequential znodes may be used \
-             twice",
-        ),
-        (
-            restore.has_ledgers,
-            "BookKeeper deletes all ledgers newer than the backup if its bookies switch to this \
-             ensemble",
-        ),
-    ];
+    let mut warnings = String::new();
+    if restore.state != JobState::Done {
+        return warnings;
+    }
+    if restore.substituted != 0 {
+        warnings += &format!("\nwarning: {} znodes have the substitute ACL", restore.substituted);
+    }
+    if !restore.has_counters {
+        warnings += "\nwarning: this backup has no sequence counters, so numbers of sequential \
+            znodes may be used twice";
+    }
+    if restore.has_ledgers {
+        warnings += "\nwarning: BookKeeper deletes all ledgers newer than the backup if its \
+            bookies switch to this ensemble";
+    }
     warnings
-        .into_iter()
-        .filter(|(applies, _)| *applies && restore.state == JobState::Done)
-        .map(|(_, text)| format!("\nwarning: {text}"))
-        .collect()
 }

@@ -289,15 +289,18 @@ pub struct ObjectDiff {
 
 impl From<Write> for ObjectDiff {
     fn from(write: Write) -> Self {
-        let line = |line| match line {
+        Self { object: write.object, step: write.step, diff: format_diff(write.lines) }
+    }
+}
+
+/// Starts each line with `+`, `-` or a space.
+pub(crate) fn format_diff(lines: Vec<DiffLine>) -> Vec<String> {
+    lines
+        .into_iter()
+        .map(|line| match line {
             DiffLine::Same(text) => format!(" {text}"),
             DiffLine::Added(text) => format!("+{text}"),
             DiffLine::Removed(text) => format!("-{text}"),
-        };
-        Self {
-            object: write.object,
-            step: write.step,
-            diff: write.lines.into_iter().map(line).collect(),
-        }
-    }
+        })
+        .collect()
 }

@@ -224,9 +224,9 @@ pub struct Delivery {
 }
 
 impl From<alerts::Delivery> for Delivery {
-    fn from(
-        alerts::Delivery { id, receiver, at, tries: attempts, error, alerts, event, .. }: alerts::Delivery,
-    ) -> Self {
+    fn from(delivery: alerts::Delivery) -> Self {
+        let alerts::Delivery { id, receiver, at, tries: attempts, error, alerts, event, .. } =
+            delivery;
         Self {
             id,
             receiver,

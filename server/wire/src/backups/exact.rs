@@ -202,9 +202,8 @@ pub struct ChangeSeries {
 }
 
 impl From<past::ChangeSeries> for ChangeSeries {
-    fn from(
-        past::ChangeSeries { session, before, began_at, ended_at, changes, deletes }: past::ChangeSeries,
-    ) -> Self {
+    fn from(series: past::ChangeSeries) -> Self {
+        let past::ChangeSeries { session, before, began_at, ended_at, changes, deletes } = series;
         Self {
             session,
             before: before.to_string(),
@@ -267,9 +266,8 @@ pub struct PastDifference {
 }
 
 impl From<view::PastComparison> for PastComparison {
-    fn from(
-        view::PastComparison { same, changed, deleted, created, denied, rows }: view::PastComparison,
-    ) -> Self {
+    fn from(comparison: view::PastComparison) -> Self {
+        let view::PastComparison { same, changed, deleted, created, denied, rows } = comparison;
         let differences = rows.into_iter().map(|row| PastDifference {
             path: row.relative_path,
             then: row.bytes,

@@ -35,9 +35,9 @@ pub struct EarlierBackups {
 }
 
 impl From<view::EarlierBackups> for EarlierBackups {
-    fn from(
-        view::EarlierBackups { name, count, bytes, newest, is_recreated, may_still_run }: view::EarlierBackups,
-    ) -> Self {
+    fn from(earlier: view::EarlierBackups) -> Self {
+        let view::EarlierBackups { name, count, bytes, newest, is_recreated, may_still_run } =
+            earlier;
         Self {
             ensemble: name.to_string(),
             count,
@@ -110,9 +110,9 @@ pub struct StoreScan {
 }
 
 impl From<stored::StoreScan> for StoreScan {
-    fn from(
-        stored::StoreScan { scope, began_at, state, backups, segments, skipped, problems }: stored::StoreScan,
-    ) -> Self {
+    fn from(scan: stored::StoreScan) -> Self {
+        let stored::StoreScan { scope, began_at, state, backups, segments, skipped, problems } =
+            scan;
         let error = state.failure_reason().map(str::to_owned);
         Self {
             scope: scope.to_string(),

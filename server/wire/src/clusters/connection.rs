@@ -42,9 +42,9 @@ pub struct ClusterConnection {
 }
 
 impl From<model::ClusterConnection> for ClusterConnection {
-    fn from(
-        model::ClusterConnection { name, server, certificate_authority, namespace }: model::ClusterConnection,
-    ) -> Self {
+    fn from(connection: model::ClusterConnection) -> Self {
+        let model::ClusterConnection { name, server, certificate_authority, namespace } =
+            connection;
         Self { name, source: ConfigSource::Console, server, certificate_authority, namespace }
     }
 }

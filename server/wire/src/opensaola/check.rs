@@ -97,26 +97,32 @@ pub struct PackageError {
     pub detail: String,
 }
 
-impl From<opensaola::PackageCheck> for PackageCheck {
-    fn from(check: opensaola::PackageCheck) -> Self {
-        let error = |error: opensaola::PackageError| PackageError {
+impl From<opensaola::PackageError> for PackageError {
+    fn from(error: opensaola::PackageError) -> Self {
+        Self {
             detail: (messages().publish.describe_error)(&error.kind),
             kind: error.kind.into_str().into(),
             file: error.file,
-        };
-        let user = |name: menagerie_model::EnsembleName| PackageUser {
-            namespace: name.namespace,
-            name: name.name,
-        };
-        let replaced = |old: opensaola::PreviousPackage| ReplacedPackage {
+        }
+    }
+}
+
+impl From<opensaola::PreviousPackage> for ReplacedPackage {
+    fn from(old: opensaola::PreviousPackage) -> Self {
+        Self {
             name: old.name,
-            users: old.users.into_iter().map(user).collect(),
+            users: old.users.into_iter().map(PackageUser::from).collect(),
             lacks: old.missing_baselines,
-        };
+        }
+    }
+}
+
+impl From<opensaola::PackageCheck> for PackageCheck {
+    fn from(check: opensaola::PackageCheck) -> Self {
         Self {
             clean: check.errors.is_empty(),
-            faults: check.errors.into_iter().map(error).collect(),
-            replaces: check.replaces.map(replaced),
+            faults: check.errors.into_iter().map(PackageError::from).collect(),
+            replaces: check.replaces.map(ReplacedPackage::from),
             cluster: check.cluster,
             name: check.name,
             component: check.component,

@@ -161,16 +161,17 @@ impl OperatorChange {
 
 impl From<operator::OperatorPlan> for OperatorChange {
     fn from(plan: operator::OperatorPlan) -> Self {
-        let non_empty = |text: String| Some(text).filter(|text| !text.is_empty());
-        let to_override =
-            |field: operator::FieldOverride| FieldOverride { path: field.path, value: field.value };
         Self {
             state: ChangeState::Planned,
             baseline: non_empty(plan.baseline),
             from: non_empty(plan.from),
             to: non_empty(plan.to),
             writes: plan.writes.iter().map(messages().operator.write).collect(),
-            own: plan.overrides.into_iter().map(to_override).collect(),
+            own: plan
+                .overrides
+                .into_iter()
+                .map(|field| FieldOverride { path: field.path, value: field.value })
+                .collect(),
             warnings: plan
                 .overlaps
                 .iter()
@@ -189,4 +190,8 @@ impl From<operator::OperatorPlan> for OperatorChange {
             ..Self::new(&plan.cluster, &plan.namespace, &plan.name, plan.action, false)
         }
     }
+}
+
+fn non_empty(text: String) -> Option<String> {
+    if text.is_empty() { None } else { Some(text) }
 }

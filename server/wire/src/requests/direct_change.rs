@@ -4,7 +4,6 @@ use std::fmt;
 
 use menagerie_model::{
     audit::AuditAction,
-    plan::DiffLine,
     requests::direct_change::{self, Effect},
     tenants::TenantChange,
     znodes::{
@@ -19,7 +18,7 @@ use menagerie_view::requests::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::Time;
+use crate::{Time, actions::plan::format_diff};
 
 /// A requested change that isn't an operation.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -146,29 +145,34 @@ impl fmt::Display for DirectPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut lines = self.objects.clone();
         lines.extend(self.writes.iter().flat_map(RequestedWrite::lines));
-        lines.extend((self.omitted > 0).then(|| format!("and {} more", self.omitted)));
-        lines.extend(
-            (self.counters > 0)
-                .then(|| format!("sequence counters to advance: up to {}", self.counters)),
-        );
+        if self.omitted > 0 {
+            lines.push(format!("and {} more", self.omitted));
+        }
+        if self.counters > 0 {
+            lines.push(format!("sequence counters to advance: up to {}", self.counters));
+        }
         lines.extend(self.no_undo.iter().map(|reason| {
             format!("warning: this can't be undone: {}", reason.into_str().replace('_', " "))
         }));
         lines.extend(self.backup_of.iter().map(|source| format!("backup of {source}")));
         lines.extend(self.backup_znodes.map(|count| format!("znodes in the backup: {count}")));
         lines.extend(self.substitute_acl.iter().map(|entry| format!("substitute ACL: {entry}")));
-        // Control characters in the requester's data could hide lines on the approver's terminal.
-        let printable = |c: char| {
-            if c.is_control() && c != '\t' { c.escape_default().to_string() } else { c.to_string() }
-        };
-        f.write_str(
-            &lines
-                .iter()
-                .map(|line| line.chars().map(printable).collect())
-                .collect::<Vec<String>>()
-                .join("\n"),
-        )
+        let lines: Vec<String> = lines.iter().map(|line| escape_controls(line)).collect();
+        f.write_str(&lines.join("\n"))
     }
+}
+
+/// Control characters in the requester's data could hide lines on the approver's terminal.
+fn escape_controls(line: &str) -> String {
+    let mut escaped = String::new();
+    for c in line.chars() {
+        if c.is_control() && c != '\t' {
+            escaped.extend(c.escape_default());
+        } else {
+            escaped.push(c);
+        }
+    }
+    escaped
 }
 
 /// One requested write to a znode.
@@ -247,13 +251,4 @@ impl From<WritePreview> for RequestedWrite {
             Some(DataPreview::Hidden { bytes }) => Self { bytes: Some(bytes), ..base },
         }
     }
-}
-
-fn format_diff(lines: Vec<DiffLine>) -> Vec<String> {
-    let format_line = |line| match line {
-        DiffLine::Same(text) => format!(" {text}"),
-        DiffLine::Added(text) => format!("+{text}"),
-        DiffLine::Removed(text) => format!("-{text}"),
-    };
-    lines.into_iter().map(format_line).collect()
 }

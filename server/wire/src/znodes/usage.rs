@@ -97,6 +97,18 @@ pub struct ZnodeCounters {
     pub version: u32,
 }
 
+impl From<WideParent> for WideZnode {
+    fn from(WideParent { path, children, list_bytes }: WideParent) -> Self {
+        Self { path: path.into(), children, list_bytes }
+    }
+}
+
+impl From<HighCounter> for ZnodeCounters {
+    fn from(HighCounter { path, sequence, version }: HighCounter) -> Self {
+        Self { path: path.into(), sequence, version }
+    }
+}
+
 impl From<UsagePage> for ZnodeUsage {
     fn from(UsagePage { now: current, earlier, .. }: UsagePage) -> Self {
         let branch = |Branch { path, bytes, znodes, children, is_estimate }| {
@@ -115,21 +127,11 @@ impl From<UsagePage> for ZnodeUsage {
                 earlier_znodes,
             }
         };
-        let wide = |WideParent { path, children, list_bytes }| WideZnode {
-            path: path.into(),
-            children,
-            list_bytes,
-        };
-        let counters = |HighCounter { path, sequence, version }| ZnodeCounters {
-            path: path.into(),
-            sequence,
-            version,
-        };
         Self {
             total: branch(current.total),
             branches: current.branches.into_iter().map(branch).collect(),
-            wide: current.wide.into_iter().map(wide).collect(),
-            counters: current.counters.into_iter().map(counters).collect(),
+            wide: current.wide.into_iter().map(WideZnode::from).collect(),
+            counters: current.counters.into_iter().map(ZnodeCounters::from).collect(),
             read: current.read,
             partial: current.is_partial,
             earlier_at: earlier.map(|earlier| earlier.at.into()),
