@@ -133,7 +133,7 @@ impl EnsembleService {
             buttons: buttons::action_buttons(&abilities),
             diagnoses,
             can_read_znodes,
-            can_read_logs: rights.may(Verb::LogRead, name) && name.has_pods(),
+            can_read_logs: rights.may(Verb::LogRead, name) && name.kind().has_pods(),
             can_read_audit,
             can_hide,
             can_share: rights.may(Verb::Configure, name),

@@ -10,7 +10,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, Clusters, PodPort};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Member, OperationId, Uid,
+    EnsembleKind, EnsembleName, EnsembleStatus, Member, OperationId, Uid,
     addresses::BY_ADDRESS,
     error::AppError,
     kubernetes::node::Node,
@@ -38,7 +38,10 @@ impl Lookup {
         if let Some(row) = self.state.statuses.find(name) {
             return Ok(row.status);
         }
-        let is_starting = name.is_by_address() && !self.state.is_listed(BY_ADDRESS);
+        let is_starting = match name.kind() {
+            EnsembleKind::ByAddress => !self.state.is_listed(BY_ADDRESS),
+            EnsembleKind::Kubernetes | EnsembleKind::Tenant => false,
+        };
         let problem = if is_starting {
             AppError::Starting
         } else {
@@ -79,8 +82,13 @@ impl Lookup {
 
     /// Returns whether this replica would have the ensemble or tenant if it existed.
     pub fn would_list(&self, name: &EnsembleName) -> bool {
-        self.is_listing_current(&name.cluster)
-            && (!name.is_tenant() || self.are_tenants_listed(&name.cluster))
+        if !self.is_listing_current(&name.cluster) {
+            return false;
+        }
+        match name.kind() {
+            EnsembleKind::Tenant => self.are_tenants_listed(&name.cluster),
+            EnsembleKind::Kubernetes | EnsembleKind::ByAddress => true,
+        }
     }
 
     pub(crate) fn tenant_of(&self, name: &EnsembleName) -> Option<Arc<Tenant>> {
@@ -172,11 +180,11 @@ pub(crate) fn require_kubernetes(cluster: &str) -> Result<()> {
 
 /// Fails for an ensemble that has no objects in Kubernetes to act on.
 pub(crate) fn require_pods(name: &EnsembleName) -> Result<()> {
-    if name.is_tenant() {
-        return Err(Error::new(
+    match name.kind() {
+        EnsembleKind::Tenant => Err(Error::new(
             AppError::TenantBlocked { blocker: TenantBlocker::NoMembers },
             "could not act on the members of a tenant",
-        ));
+        )),
+        EnsembleKind::Kubernetes | EnsembleKind::ByAddress => require_kubernetes(&name.cluster),
     }
-    require_kubernetes(&name.cluster)
 }

@@ -9,7 +9,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleStatus, Health, Verb,
+    EnsembleKind, EnsembleStatus, Health, Verb,
     error::AppError,
     plan::GuardFact,
     requests::direct_change::{DirectChange, Effect},
@@ -199,11 +199,15 @@ impl RequestService {
                 format!("could not find `{name}` as it was when the change was requested"),
             )
         };
+        let is_unlisted_tenant = match name.kind() {
+            EnsembleKind::Tenant => !self.lookup.would_list(name),
+            EnsembleKind::Kubernetes | EnsembleKind::ByAddress => false,
+        };
         // A replica that hasn't listed the cluster yet must not conclude that anything is gone.
         if let Some(cluster) = self.clusters.find(&name.cluster)
             && (!cluster.state().ready
                 || cluster.unreachable_since().is_some()
-                || (name.is_tenant() && !self.lookup.would_list(name)))
+                || is_unlisted_tenant)
         {
             return Err(error(AppError::ClusterUnreachable { cluster: name.cluster.clone() }));
         }

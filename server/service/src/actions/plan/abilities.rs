@@ -35,7 +35,7 @@ impl ActionService {
         actions: &[ActionKind],
     ) -> Vec<ActionAvailability> {
         let Some(observed) =
-            self.state.observed(&status.name).filter(|observed| observed.name.has_pods())
+            self.state.observed(&status.name).filter(|observed| observed.name.kind().has_pods())
         else {
             return Vec::new();
         };

@@ -101,7 +101,7 @@ impl ActionService {
                     .is_ok_and(|plan| plan.blocker().is_none())
         };
         let is_available = |remedy: &Remedy| match remedy {
-            _ if !name.has_pods() && remedy.needs_kubernetes() => false,
+            _ if !name.kind().has_pods() && remedy.needs_kubernetes() => false,
             Remedy::Addresses => rights.is_none_or(|rights| rights.may_everywhere(Verb::Admin)),
             Remedy::Action(action) => {
                 may(action.descriptor().verb)
@@ -140,7 +140,7 @@ impl ActionService {
         let running = self.lookup.running_operation(name);
         let mut remedies =
             choose(&self.plan_context(&status, &observed, running.as_ref(), &[]), &is_available);
-        remedies.retain(|remedy| name.has_pods() || !remedy.needs_kubernetes());
+        remedies.retain(|remedy| name.kind().has_pods() || !remedy.needs_kubernetes());
         remedies
     }
 }

@@ -2,7 +2,7 @@
 
 use menagerie_core::observed::{ObservedEnsemble, ObservedMember};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleKind, EnsembleName,
     access::Scope,
     actions::create::CreateSpec,
     ensemble::member::Volume,
@@ -20,11 +20,9 @@ impl PolicyService {
     /// Returns the sizes of the ensembles in a scope, and of the volumes that deleted ones have
     /// left.
     pub(super) fn observed_allocations(&self, scope: &Scope) -> Allocations {
-        let ensembles = self
-            .state
-            .all_observed()
-            .into_iter()
-            .filter(|observed| scope.covers(&observed.name) && !observed.name.is_by_address());
+        let ensembles = self.state.all_observed().into_iter().filter(|observed| {
+            scope.covers(&observed.name) && counts_against_ceilings(&observed.name)
+        });
         let ensembles =
             ensembles.map(|observed| (observed.name.clone(), self.current_allocation(&observed)));
         let clusters =
@@ -212,4 +210,11 @@ fn total_bytes<'a>(volumes: impl IntoIterator<Item = &'a Volume>) -> u64 {
 fn includes_cluster(scope: &Scope, cluster: &str) -> bool {
     let [named, ..] = scope.parts();
     named.is_none_or(|named| named == cluster)
+}
+
+fn counts_against_ceilings(name: &EnsembleName) -> bool {
+    match name.kind() {
+        EnsembleKind::Kubernetes | EnsembleKind::Tenant => true,
+        EnsembleKind::ByAddress => false,
+    }
 }
