@@ -20,7 +20,7 @@ use bytes::Bytes;
 use menagerie_core::{clock::Clock, config::Config, context::RequestContext, error::Result};
 use menagerie_kubernetes::Clusters;
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Language, OperationId, Verb, access::Scope,
+    EnsembleName, EnsembleStatus, IntoEnumIterator, Language, OperationId, Verb, access::Scope,
     addresses::BY_ADDRESS, clusters::ClusterState, operations::OperationRow,
 };
 use menagerie_state::{FleetState, OpenOperations, metrics::Metrics};
@@ -135,10 +135,8 @@ impl FleetService {
                     inputs.clusters.clone(),
                     inputs.now,
                 );
-                for (other, summary) in page
-                    .rows
-                    .iter_mut()
-                    .flat_map(|row| Language::ALL.into_iter().zip(&mut row.summary))
+                for (other, summary) in
+                    page.rows.iter_mut().flat_map(|row| Language::iter().zip(&mut row.summary))
                 {
                     if language.is_some_and(|language| language != other) {
                         summary.clear();

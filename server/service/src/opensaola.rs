@@ -28,7 +28,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, Clusters, WriteError};
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, IntoEnumIterator, Verb,
     access::Scope,
     actions::create::platform::MissingPrerequisite,
     error::AppError,
@@ -116,8 +116,7 @@ impl OpenSaolaService {
                 };
                 row.movable = row.users.iter().filter(may_move).cloned().collect();
                 row.actions.extend(
-                    PackageAction::ALL
-                        .into_iter()
+                    PackageAction::iter()
                         .filter(|action| cluster.can_manage && action.applies_to(row.state)),
                 );
             }

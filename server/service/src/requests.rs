@@ -28,7 +28,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::Clusters;
 use menagerie_model::{
-    Verb,
+    IntoEnumIterator, Verb,
     access::Scope,
     error::AppError,
     requests::{ChangeRequest, RequestId, Subject},
@@ -180,7 +180,7 @@ impl RequestService {
             parse_parameter("scope", &query.scope, "a scope like `alpha/orders`", |text| {
                 text.parse().ok()
             })?;
-        let states = RequestState::ALL.map(<&str>::from).join(", ");
+        let states = RequestState::iter().map(<&str>::from).collect::<Vec<_>>().join(", ");
         let state = parse_parameter("state", &query.state, &format!("one of {states}"), |key| {
             key.parse::<RequestState>().ok()
         })?;
@@ -269,7 +269,7 @@ fn view_filter(cx: &RequestContext, view: RequestView, within: &Scope) -> Reques
     let states = match view {
         RequestView::Inbox => vec![RequestState::Pending],
         RequestView::Open => vec![RequestState::Pending, RequestState::Approved],
-        RequestView::Mine | RequestView::All => RequestState::ALL.into(),
+        RequestView::Mine | RequestView::All => RequestState::iter().collect(),
     };
     let except_requester = (view == RequestView::Inbox).then(|| cx.account());
     let bulk_scopes =

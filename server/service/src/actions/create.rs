@@ -9,7 +9,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, MANAGE_NETWORK_POLICY, initial_settings};
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, IntoEnumIterator, Verb,
     access::Scope,
     actions::{
         ActionKind,
@@ -440,8 +440,7 @@ fn known_location(form: &CreateForm, permitted: &[Scope]) -> Scope {
 
 /// Limits the form's choices to what the policies allow, and preselects among them.
 fn form_page(mut form: CreateForm, mut offer: CreateOffer, policies: &[Policy]) -> CreatePage {
-    let presets: Vec<_> = Preset::ALL
-        .into_iter()
+    let presets: Vec<_> = Preset::iter()
         .filter(|preset| policies.iter().all(|policy| policy.allowed_presets().contains(preset)))
         .collect();
     let custom_size = policies

@@ -20,7 +20,7 @@ use menagerie_core::{
     error::{LogError, Result},
 };
 use menagerie_model::{
-    Language, Verb,
+    IntoEnumIterator, Language, Verb,
     access::{Rights, Scope},
     alerts::{Delivery, receiver::Topic},
     audit::AuditAction,
@@ -67,8 +67,7 @@ impl AlertService {
                 .as_ref()
                 .map(|mail| mail.allowed_domains.clone())
                 .unwrap_or_default(),
-            topics: Topic::ALL
-                .into_iter()
+            topics: Topic::iter()
                 .filter(|topic| *topic != Topic::Audit || rights.may_somewhere(Verb::AuditRead))
                 .collect(),
             deliveries,

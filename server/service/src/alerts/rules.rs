@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    Verb,
+    IntoEnumIterator, Verb,
     access::Scope,
     alerts::{Rule, RuleSettings, Threshold},
     audit::AuditAction,
@@ -61,8 +61,7 @@ impl AlertService {
                 && rule.gauge().is_some_and(|gauge| gauge.needs_prometheus()),
             firing: firing.iter().filter(|other| **other == rule).count() as u32,
         };
-        let rules = Rule::ALL
-            .into_iter()
+        let rules = Rule::iter()
             .filter(|rule| name.is_none() || rule.is_ensemble_rule())
             .map(row)
             .collect();

@@ -1,14 +1,17 @@
 //! Puts the availability of an ensemble's actions into words for its header.
 
 use menagerie_i18n::Messages;
-use menagerie_model::{Language, plan::GuardFact};
+use menagerie_model::{Language, VariantArray, plan::GuardFact};
 use menagerie_view::ensemble::page::{ActionAvailability, ActionButton, Blocker};
 
 /// Returns a button for each action that is offered.
 pub fn action_buttons(abilities: &[ActionAvailability]) -> Vec<ActionButton> {
     let blocker = |fact: &GuardFact| Blocker {
         kind: fact.into(),
-        reasons: Language::ALL.map(|language| (Messages::for_language(language).plan.guard)(fact)),
+        reasons: std::array::from_fn(|index| {
+            let text = Messages::for_language(Language::VARIANTS[index]);
+            (text.plan.guard)(fact)
+        }),
     };
     let offered = abilities.iter().filter(|ability| ability.is_offered());
     offered

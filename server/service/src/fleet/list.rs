@@ -8,8 +8,8 @@ use std::{collections::HashMap, hash::Hash, sync::Arc};
 
 use menagerie_i18n::Messages;
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Health, Language, Timestamp, clusters::ClusterState,
-    ensemble::finding::Finding, operations::OperationRow,
+    EnsembleName, EnsembleStatus, Health, IntoEnumIterator, Language, Timestamp, VariantArray,
+    clusters::ClusterState, ensemble::finding::Finding, operations::OperationRow,
 };
 use menagerie_view::fleet::{Choice, Facets, FleetPage, FleetQuery, FleetRow, PAGE_ROWS, Tally};
 
@@ -105,18 +105,18 @@ fn with_explanation(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> F
             || finding.severity().needs_attention()
     };
     let worst: Vec<_> = status.findings.iter().filter(explains).take(2).collect();
-    FleetRow {
-        summary: Language::ALL
-            .map(|language| Messages::for_language(language).finding.join_facts(&worst, now)),
-        ..row
-    }
+    let summary = std::array::from_fn(|index| {
+        let text = Messages::for_language(Language::VARIANTS[index]);
+        text.finding.join_facts(&worst, now)
+    });
+    FleetRow { summary, ..row }
 }
 
 /// Counts all ensembles by health, ignoring filters.
 pub fn tally(statuses: &[Arc<EnsembleStatus>], operations: Operations<'_>) -> Tally {
     let mut tally = Tally { all: statuses.len() as u32, ..Tally::default() };
     for status in statuses {
-        for (count, health) in tally.by_health.iter_mut().zip(Health::ALL) {
+        for (count, health) in tally.by_health.iter_mut().zip(Health::iter()) {
             *count += u32::from(status.health == health && status.maintenance.is_none());
         }
         tally.changing += u32::from(is_changing(status, operations));

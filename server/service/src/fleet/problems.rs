@@ -7,7 +7,7 @@ use menagerie_core::{
     error::{LogError, Result},
 };
 use menagerie_model::{
-    EnsembleName, MyId, Verb,
+    EnsembleName, IntoEnumIterator, MyId, Verb,
     access::Scope,
     alerts::{Alert, Evidence, Rule},
 };
@@ -66,8 +66,7 @@ impl FleetService {
             FleetFindings::default()
         };
 
-        let counts = Rule::ALL
-            .into_iter()
+        let counts = Rule::iter()
             .map(|rule| (rule, firing.iter().filter(|row| row.alert.rule == rule).count()));
         let rules = counts
             .filter(|(rule, count)| {

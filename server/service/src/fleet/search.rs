@@ -4,7 +4,7 @@
 mod index;
 
 use menagerie_core::{context::RequestContext, error::LogError};
-use menagerie_model::{Verb, znodes::ZnodePath};
+use menagerie_model::{IntoEnumIterator, Verb, znodes::ZnodePath};
 use menagerie_view::{
     access::account::UsersQuery,
     fleet::search::{GlobalPage, SearchHit, SearchOrigin, Subpage},
@@ -44,10 +44,10 @@ impl FleetService {
         };
         let mut hits = index::search(&context, &query, is_offered);
         if query.is_empty() {
-            let pages = GlobalPage::ALL.iter().filter(|page| !page.is_per_cluster());
+            let pages = GlobalPage::iter().filter(|page| !page.is_per_cluster());
             hits.extend(
                 pages
-                    .map(|&page| SearchHit::Page { page, cluster: String::new() })
+                    .map(|page| SearchHit::Page { page, cluster: String::new() })
                     .filter(is_offered),
             );
             return hits;

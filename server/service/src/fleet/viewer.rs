@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{Verb, access::Scope, clusters::ClusterState};
+use menagerie_model::{IntoEnumIterator, Verb, access::Scope, clusters::ClusterState};
 use menagerie_view::access::viewer::{CordonedNodes, Viewer};
 
 use super::{CacheKey, FleetService, Inputs, ResponseCache};
@@ -34,7 +34,7 @@ impl FleetService {
         Ok(Viewer {
             name: cx.actor.clone(),
             bindings: rights.bindings().to_vec(),
-            verbs: Verb::ALL.into_iter().filter(|verb| rights.may_somewhere(*verb)).collect(),
+            verbs: Verb::iter().filter(|verb| rights.may_somewhere(*verb)).collect(),
             ensembles: counts.ensembles,
             waiting: self.requests.count_waiting(cx, &rights),
             alerts: counts.alerts,

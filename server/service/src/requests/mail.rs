@@ -3,7 +3,7 @@
 
 use menagerie_core::{config::ReceiverConfig, error::Result};
 use menagerie_model::{
-    Language,
+    IntoEnumIterator, Language,
     alerts::notice::{Notice, NoticeKind},
 };
 use menagerie_store::StoredRequest;
@@ -27,7 +27,7 @@ impl RequestService {
         self.accounts.refresh().await?;
         let emails = self.store.account_emails(&self.concerned_accounts(notice, &stored)).await?;
         let mut receivers = Vec::new();
-        for language in Language::ALL {
+        for language in Language::iter() {
             let wanted =
                 emails.iter().filter(|email| email.is_wanted && email.language == language);
             let mut addresses: Vec<String> =

@@ -6,7 +6,7 @@ use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_i18n::Messages;
 use menagerie_model::{
-    EnsembleStatus, Language, Verb,
+    EnsembleStatus, Language, VariantArray, Verb,
     access::Rights,
     operations::{ControlRequest, OperationRow, OperationState},
     requests::{ChangeRequest, Subject},
@@ -79,8 +79,9 @@ impl RequestService {
         });
         let to_waiting = |stored: &Arc<StoredRequest>| WaitingRequest {
             id: stored.request.id.clone(),
-            titles: Language::ALL.map(|language| {
-                (Messages::for_language(language).request.subject)(&stored.request.subject)
+            titles: std::array::from_fn(|index| {
+                let text = Messages::for_language(Language::VARIANTS[index]);
+                (text.request.subject)(&stored.request.subject)
             }),
             requested_by: stored.request.requested_by.clone(),
             is_pending: stored.request.state == RequestState::Pending,

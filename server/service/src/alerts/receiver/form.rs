@@ -8,7 +8,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    Language,
+    Language, VariantArray,
     access::Scope,
     alerts::{
         Severity,
@@ -112,7 +112,7 @@ pub(super) fn parse_settings(form: &ReceiverForm, scope: Scope) -> Result<Receiv
             .labels
             .parse()
             .map_err(|_| invalid(Field::Labels, FieldError::NotASelector))?,
-        language: choose(Field::Language, &form.language, &Language::ALL, Language::tag)?
+        language: choose(Field::Language, &form.language, Language::VARIANTS, Language::tag)?
             .tag()
             .into(),
         to: Vec::new(),

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use menagerie_core::error::Result;
 use menagerie_model::{
-    Timestamp,
+    IntoEnumIterator, Timestamp,
     ensemble::log::{LogEntry, LogLevel},
 };
 use menagerie_view::ensemble::logs::LogQuery;
@@ -30,7 +30,7 @@ pub(super) struct Filter {
 
 impl Filter {
     pub fn from_query(query: &LogQuery) -> Result<Self> {
-        let level = LogLevel::ALL.into_iter().find(|level| {
+        let level = LogLevel::iter().find(|level| {
             query.level.is_empty() || query.level.eq_ignore_ascii_case(level.into_str())
         });
         let since = parse_time("since", &query.since)?;

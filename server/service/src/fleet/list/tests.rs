@@ -1,5 +1,5 @@
 use menagerie_i18n::Messages;
-use menagerie_model::Maintenance;
+use menagerie_model::{IntoEnumIterator, Maintenance};
 use menagerie_state::example::{StatusBuilder, status};
 
 use super::*;
@@ -48,7 +48,7 @@ fn unhealthy_row_shows_two_worst_findings_per_language() {
             .remove(0)
             .summary
     };
-    for language in Language::ALL {
+    for language in Language::iter() {
         let facts = Messages::for_language(language)
             .finding
             .join_facts(&[&findings[0], &findings[2]], Timestamp::from_ms(0));

@@ -146,7 +146,7 @@ fn fuzzy_score(term: &str, name: &str) -> u16 {
 #[cfg(test)]
 mod tests {
     use menagerie_i18n::Messages;
-    use menagerie_model::{Language, actions::ActionKind};
+    use menagerie_model::{IntoEnumIterator, Language, VariantArray, actions::ActionKind};
     use menagerie_state::example::status;
     use menagerie_view::{
         fleet::search::{GlobalPage, Subpage},
@@ -203,17 +203,17 @@ mod tests {
 
     #[test]
     fn every_page_and_action_is_found_by_its_title() {
-        for text in Language::ALL.map(Messages::for_language) {
-            let pages = GlobalPage::ALL
+        for text in Language::iter().map(Messages::for_language) {
+            let pages = GlobalPage::VARIANTS
                 .iter()
                 .map(|page| ((text.destinations.global)(*page)[0], format!("{page:?}")));
-            let subpages = Subpage::ALL.iter().map(|page| {
+            let subpages = Subpage::VARIANTS.iter().map(|page| {
                 ((text.destinations.subpage)(*page)[0], format!("{page:?} zk-payments"))
             });
             let actions = ActionKind::MENU.map(|action| {
                 ((text.plan.action_title)(action), format!("{} zk-payments", action.into_str()))
             });
-            let changes = ZnodeAction::ALL.map(|action| {
+            let changes = ZnodeAction::iter().map(|action| {
                 ((text.znode_change.open)(action), format!("{} /app", action.into_str()))
             });
             for (title, expected) in pages.chain(subpages).chain(actions).chain(changes) {

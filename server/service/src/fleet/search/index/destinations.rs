@@ -2,7 +2,9 @@
 //! aren't in the title select ensembles.
 
 use menagerie_i18n::Messages;
-use menagerie_model::{EnsembleName, Language, actions::ActionKind, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, IntoEnumIterator, Language, actions::ActionKind, znodes::ZnodePath,
+};
 use menagerie_view::{
     fleet::search::{GlobalPage, SearchHit, Subpage},
     znodes::change::action::ZnodeAction,
@@ -22,9 +24,8 @@ const ANY_ENSEMBLE: u16 = 20;
 
 pub fn suggestions(context: &SearchContext) -> impl Iterator<Item = SearchHit> + use<> {
     let ensemble = context.ensemble.cloned();
-    Subpage::ALL
-        .iter()
-        .filter_map(move |&page| Some(SearchHit::Subpage { ensemble: ensemble.clone()?, page }))
+    Subpage::iter()
+        .filter_map(move |page| Some(SearchHit::Subpage { ensemble: ensemble.clone()?, page }))
 }
 
 /// Returns the open ensemble's znode if the query is a path. Doesn't check that it exists.
@@ -39,7 +40,7 @@ pub fn znode_at(context: &SearchContext, query: &str) -> Option<SearchHit> {
 pub fn find(context: &SearchContext, terms: &[String], scorer: Scorer) -> Vec<(u16, SearchHit)> {
     let mut hits = global_pages(context, terms);
     hits.extend(znode_actions(context, terms));
-    for &page in Subpage::ALL {
+    for page in Subpage::iter() {
         let Some(names) = remaining_terms(terms, |text| (text.destinations.subpage)(page)) else {
             continue;
         };
@@ -66,7 +67,7 @@ pub fn find(context: &SearchContext, terms: &[String], scorer: Scorer) -> Vec<(u
 
 fn global_pages(context: &SearchContext, terms: &[String]) -> Vec<(u16, SearchHit)> {
     let mut hits = Vec::new();
-    for &page in GlobalPage::ALL {
+    for page in GlobalPage::iter() {
         let Some(names) = remaining_terms(terms, |text| (text.destinations.global)(page)) else {
             continue;
         };
@@ -98,7 +99,7 @@ fn znode_actions(context: &SearchContext, terms: &[String]) -> Vec<(u16, SearchH
             )
         })
     };
-    ZnodeAction::ALL.into_iter().filter_map(to_hit).collect()
+    ZnodeAction::iter().filter_map(to_hit).collect()
 }
 
 /// Returns the ensembles that match `names`, or all if there are none.
@@ -125,10 +126,8 @@ fn remaining_terms(
     terms: &[String],
     title: impl Fn(&Messages) -> [&'static str; 2],
 ) -> Option<Vec<String>> {
-    let words = Language::ALL
-        .map(|language| title(Messages::for_language(language)).join(" "))
-        .join(" ")
-        .to_lowercase();
+    let titles = Language::iter().flat_map(|language| title(Messages::for_language(language)));
+    let words = titles.collect::<Vec<_>>().join(" ").to_lowercase();
     // Chinese has no spaces between its words.
     let is_mentioned = |term: &str| {
         if term.is_ascii() {
