@@ -66,31 +66,23 @@ impl OpenSaolaService {
     pub fn stored_actions(&self) -> &StoredActions {
         &self.stored_actions
     }
-}
-
-impl OpenSaolaService {
     /// Lists the packages of the clusters that overlap the caller's scopes, with the visible
     /// ensembles that use them.
     pub fn list_packages(&self, cx: &RequestContext) -> PackagesPage {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
-        let is_visible = |cluster: &str| {
-            scopes
-                .iter()
-                .any(|scope| scope.intersect(&Scope::Cluster(cluster.to_owned())).is_some())
-        };
+
         let mut clusters: Vec<_> = self
             .clusters
             .iter()
-            .filter(|cluster| is_visible(cluster.name()))
+            .filter(|cluster| overlaps(&scopes, &Scope::Cluster(cluster.name().to_owned())))
             .map(|cluster| self.packages_with_actions(&cluster, &scopes))
             .collect();
         for cluster in &mut clusters {
             let cluster_scope = Scope::Cluster(cluster.cluster.clone());
             cluster.can_manage = rights.may_within(Verb::Package, &cluster_scope);
             let sees_namespace = |namespace: &str| {
-                let namespace = Scope::Namespace(cluster.cluster.clone(), namespace.to_owned());
-                scopes.iter().any(|scope| scope.intersect(&namespace).is_some())
+                overlaps(&scopes, &Scope::Namespace(cluster.cluster.clone(), namespace.to_owned()))
             };
             cluster.operators.retain(|operator| sees_namespace(&operator.namespace));
             let enabled = cluster
@@ -111,14 +103,15 @@ impl OpenSaolaService {
                     operator.split_once('/').is_some_and(|(namespace, _)| sees_namespace(namespace))
                 });
                 row.users.retain(|ensemble| scopes.iter().any(|scope| scope.covers(ensemble)));
-                let may_move = |ensemble: &&EnsembleName| {
+                row.movable = row.users.clone();
+                row.movable.retain(|ensemble| {
                     row.state != PackageState::Enabled && rights.may(Verb::Upgrade, ensemble)
-                };
-                row.movable = row.users.iter().filter(may_move).cloned().collect();
-                row.actions.extend(
-                    PackageAction::iter()
-                        .filter(|action| cluster.can_manage && action.applies_to(row.state)),
-                );
+                });
+                if cluster.can_manage {
+                    row.actions.extend(
+                        PackageAction::iter().filter(|action| action.applies_to(row.state)),
+                    );
+                }
             }
         }
         PackagesPage { clusters }
@@ -147,13 +140,10 @@ impl OpenSaolaService {
     /// Returns the cluster if the caller may change its packages.
     fn package_cluster(&self, cx: &RequestContext, cluster: &str) -> Result<Arc<Cluster>> {
         cx.authorize_within(Verb::Package, &Scope::Cluster(cluster.to_owned()))?;
-        let not_found = || {
-            Error::new(
-                AppError::NoCluster { cluster: cluster.to_owned() },
-                format!("could not find cluster `{cluster}`"),
-            )
-        };
-        self.clusters.find(cluster).ok_or_else(not_found)
+        self.clusters.find(cluster).ok_or_else(|| {
+            let kind = AppError::NoCluster { cluster: cluster.to_owned() };
+            Error::new(kind, format!("could not find cluster `{cluster}`"))
+        })
     }
 
     /// Like [`Self::package_cluster`], but also requires OpenSaola to be installed.
@@ -181,4 +171,8 @@ fn map_write_error(cluster: &Cluster, package: &str, error: WriteError) -> Error
     };
     Error::new(kind, format!("could not change package `{package}` on `{}`", cluster.name()))
         .with_source(error)
+}
+
+fn overlaps(scopes: &[Scope], other: &Scope) -> bool {
+    scopes.iter().any(|scope| scope.intersect(other).is_some())
 }

@@ -94,10 +94,9 @@ impl OpenSaolaService {
         if confirmation.reviewed_version.is_some_and(|version| version != plan.resource_version) {
             return Err(Error::new(AppError::PlanOutdated, message()));
         }
-        let needs_typed_name = request.action == PackageAction::Remove;
-        if confirmation
-            .typed_name
-            .is_some_and(|typed_name| needs_typed_name && typed_name.trim() != request.package)
+        if request.action == PackageAction::Remove
+            && let Some(typed_name) = confirmation.typed_name
+            && typed_name.trim() != request.package
         {
             return Err(invalid(
                 Field::Name,
@@ -112,19 +111,14 @@ async fn build_plan(
     cluster: &Cluster,
     PackageRequest { package, action, .. }: PackageRequest<'_>,
 ) -> Result<(PackagePlan, LivePackage)> {
-    let not_found = || {
-        Error::new(
-            AppError::NoPackage { package: package.to_owned() },
-            format!("could not find package `{package}`"),
-        )
-    };
     let live = cluster
         .find_package(package)
         .await
         .map_err(|error| map_write_error(cluster, package, error))?
-        .ok_or_else(not_found)?;
+        .ok_or_else(|| no_package(package))?;
     let all = cluster.packages();
-    let row = all.packages.iter().find(|row| row.name == package).ok_or_else(not_found)?;
+    let row =
+        all.packages.iter().find(|row| row.name == package).ok_or_else(|| no_package(package))?;
     Ok((PackagePlan::new(&all, row, action, live.resource_version.clone()), live))
 }
 
@@ -165,13 +159,8 @@ async fn execute(
                 .find_package(successor)
                 .await
                 .map_err(|error| map_write_error(cluster, successor, error))?;
-            let not_found = || {
-                Error::new(
-                    AppError::NoPackage { package: successor.to_owned() },
-                    format!("could not find package `{successor}`"),
-                )
-            };
-            enable(cluster, successor, &found.ok_or_else(not_found)?.resource_version).await
+            let found = found.ok_or_else(|| no_package(successor))?;
+            enable(cluster, successor, &found.resource_version).await
         }
     }
 }
@@ -241,4 +230,9 @@ const fn audit_action(action: PackageAction) -> AuditAction {
         PackageAction::Remove => AuditAction::RemovePackage,
         PackageAction::Heal => AuditAction::HealPackage,
     }
+}
+
+fn no_package(package: &str) -> Error {
+    let kind = AppError::NoPackage { package: package.to_owned() };
+    Error::new(kind, format!("could not find package `{package}`"))
 }

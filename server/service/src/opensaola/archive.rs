@@ -28,7 +28,7 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// Returns an archive's files, or its first error.
 pub fn unpack(archive: &[u8]) -> Result<Files, PackageError> {
-    let tar = decompress(archive).map_err(|kind| PackageError { file: String::new(), kind })?;
+    let tar = decompress(archive).map_err(archive_error)?;
     strip_root(read_files(&tar)?)
 }
 
@@ -90,7 +90,6 @@ fn window_size(header: &[u8]) -> Option<u64> {
 }
 
 fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
-    let archive_error = |kind| PackageError { file: String::new(), kind };
     let mut files = Files::new();
     for entry in
         tar::Archive::new(tar).entries().map_err(|error| archive_error(unreadable(error)))?
@@ -134,10 +133,12 @@ fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
 /// Strips a leading `./`. Returns `None` if the path could escape the package.
 fn sanitize_path(path: &str) -> Option<String> {
     let path = path.strip_prefix("./").unwrap_or(path);
-    let is_plain = |part: &str| {
-        !matches!(part, "" | "." | "..") && !part.contains(['\\', '\0', ':', '\u{fffd}'])
-    };
-    path.split('/').all(is_plain).then(|| path.to_owned())
+
+    path.split('/').all(is_plain_segment).then(|| path.to_owned())
+}
+
+fn is_plain_segment(part: &str) -> bool {
+    !matches!(part, "" | "." | "..") && !part.contains(['\\', '\0', ':', '\u{fffd}'])
 }
 
 /// Strips the single top-level folder, if the archive has one.
@@ -145,21 +146,32 @@ fn strip_root(files: Files) -> Result<Files, PackageError> {
     if files.contains_key(METADATA) {
         return Ok(files);
     }
-    let missing = || PackageError { file: METADATA.into(), kind: PackageErrorKind::Missing };
+
     let root = files
         .keys()
         .find_map(|path| path.strip_suffix(METADATA)?.strip_suffix('/'))
         .filter(|root| !root.contains('/'));
-    let folder = format!("{}/", root.ok_or_else(missing)?);
-    let strip_folder = |(path, bytes): (String, Vec<u8>)| match path.strip_prefix(&folder) {
-        Some(relative) => Ok((relative.to_owned(), bytes)),
-        None => Err(PackageError { kind: PackageErrorKind::Path, file: path }),
+    let Some(root) = root else {
+        return Err(PackageError { file: METADATA.into(), kind: PackageErrorKind::Missing });
     };
-    files.into_iter().map(strip_folder).collect()
+    let folder = format!("{root}/");
+    let mut stripped = Files::new();
+    for (path, bytes) in files {
+        let Some(relative) = path.strip_prefix(&folder) else {
+            return Err(PackageError { kind: PackageErrorKind::Path, file: path });
+        };
+        stripped.insert(relative.to_owned(), bytes);
+    }
+    Ok(stripped)
 }
 
 fn unreadable(error: impl std::fmt::Display) -> PackageErrorKind {
     PackageErrorKind::Unreadable { reason: error.to_string().chars().take(200).collect() }
+}
+
+/// Builds an error that concerns the whole archive, not one of its files.
+pub(super) fn archive_error(kind: PackageErrorKind) -> PackageError {
+    PackageError { file: String::new(), kind }
 }
 
 #[cfg(test)]

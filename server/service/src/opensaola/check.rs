@@ -64,20 +64,20 @@ impl CheckedPackage {
     }
 
     fn pack(&mut self, root: &str, files: &Files) {
-        let archive_error = |kind| PackageError { file: String::new(), kind };
         match archive::pack(root, files) {
             Ok(packed) if packed.len() <= MAX_SECRET_BYTES => {
                 self.check.packed = packed.len();
                 self.check.sha256 = hex::encode(Sha256::digest(&packed));
                 self.archive = packed;
             }
-            Ok(_) => self.check.errors.push(archive_error(PackageErrorKind::TooLargeForASecret {
-                max: MAX_SECRET_BYTES,
-            })),
-            Err(error) => self
-                .check
-                .errors
-                .push(archive_error(PackageErrorKind::Unreadable { reason: error.to_string() })),
+            Ok(_) => {
+                let kind = PackageErrorKind::TooLargeForASecret { max: MAX_SECRET_BYTES };
+                self.check.errors.push(archive::archive_error(kind));
+            }
+            Err(error) => {
+                let kind = PackageErrorKind::Unreadable { reason: error.to_string() };
+                self.check.errors.push(archive::archive_error(kind));
+            }
         }
     }
 }

@@ -28,19 +28,9 @@ pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Option<Metadata> {
             return None;
         }
     };
-    let mut field = |name: &str, example: &str, is_valid: fn(&str) -> bool| {
-        let found = value[name].as_str().filter(|text| is_valid(text)).map(str::to_owned);
-        if found.is_none() {
-            errors.push(PackageError {
-                file: FILE.into(),
-                kind: PackageErrorKind::Field { field: name.into(), expected: example.into() },
-            });
-        }
-        found
-    };
-    let component = field("name", COMPONENT, |_| true);
-    let version = field("version", "1.3.1-1.0.0", is_version);
-    field("type", "mq", is_word);
+    let component = read_field(&value, "name", COMPONENT, |_| true, errors);
+    let version = read_field(&value, "version", "1.3.1-1.0.0", is_version, errors);
+    read_field(&value, "type", "mq", is_word, errors);
     if let Some(other) = component.as_ref().filter(|name| *name != COMPONENT) {
         errors.push(PackageError {
             file: FILE.into(),
@@ -49,29 +39,52 @@ pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Option<Metadata> {
         return None;
     }
     let app_versions = app_versions(&value).unwrap_or_else(|| {
-        let kind =
-            PackageErrorKind::Field { field: "app.version".into(), expected: "[\"3.7.2\"]".into() };
-        errors.push(PackageError { file: FILE.into(), kind });
+        errors.push(field_error("app.version", "[\"3.7.2\"]"));
         Vec::new()
     });
     Some(Metadata { component: component?, version: version?, app_versions })
 }
 
+fn read_field(
+    metadata: &Value,
+    name: &str,
+    example: &str,
+    is_valid: fn(&str) -> bool,
+    errors: &mut Vec<PackageError>,
+) -> Option<String> {
+    match metadata[name].as_str() {
+        Some(text) if is_valid(text) => Some(text.to_owned()),
+        _ => {
+            errors.push(field_error(name, example));
+            None
+        }
+    }
+}
+
+fn field_error(name: &str, example: &str) -> PackageError {
+    let kind = PackageErrorKind::Field { field: name.into(), expected: example.into() };
+    PackageError { file: FILE.into(), kind }
+}
+
 /// Accepts dotted numbers, optionally followed by a dash and more numbers or lowercase words. The
 /// version becomes part of a Secret's name.
 fn is_version(text: &str) -> bool {
-    let (numbers, rest) =
-        text.split_once('-').map_or((text, None), |(numbers, rest)| (numbers, Some(rest)));
-    let number = |part: &str| {
-        !part.is_empty() && part.len() <= 9 && part.chars().all(|c| c.is_ascii_digit())
-    };
-    let word = |part: &str| {
-        !part.is_empty() && part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit())
+    let (numbers, suffix) = match text.split_once('-') {
+        Some((numbers, suffix)) => (numbers, Some(suffix)),
+        None => (text, None),
     };
     text.len() <= MAX_VERSION_LEN
         && numbers.contains('.')
-        && numbers.split('.').all(number)
-        && rest.is_none_or(|rest| rest.split(['.', '-']).all(word))
+        && numbers.split('.').all(is_number)
+        && suffix.is_none_or(|suffix| suffix.split(['.', '-']).all(is_suffix_part))
+}
+
+fn is_number(part: &str) -> bool {
+    (1..=9).contains(&part.len()) && part.chars().all(|c| c.is_ascii_digit())
+}
+
+fn is_suffix_part(part: &str) -> bool {
+    !part.is_empty() && part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit())
 }
 
 fn is_word(text: &str) -> bool {

@@ -46,11 +46,15 @@ impl Object {
 
     /// Returns the name of the CRD that this object is, or that its template creates.
     pub fn crd_name(&self) -> Option<String> {
-        let templated =
-            || serde_saphyr::from_str::<Value>(self.value["spec"]["template"].as_str()?).ok();
-        let value = if self.is_crd() { self.value.clone() } else { templated()? };
-        (value["kind"] == CRD)
-            .then(|| value["metadata"]["name"].as_str().unwrap_or_default().to_owned())
+        let value: Value = if self.is_crd() {
+            self.value.clone()
+        } else {
+            serde_saphyr::from_str(self.value["spec"]["template"].as_str()?).ok()?
+        };
+        if value["kind"] != CRD {
+            return None;
+        }
+        Some(value["metadata"]["name"].as_str().unwrap_or_default().to_owned())
     }
 
     fn error(&self, kind: PackageErrorKind) -> PackageError {
@@ -68,10 +72,9 @@ pub fn read(files: &Files, errors: &mut Vec<PackageError>) -> Vec<Object> {
         match folder {
             Some((_, kinds)) => match parse_object(path, bytes, kinds) {
                 Ok(object) => {
-                    errors.extend(
-                        find_template_error(&object.value)
-                            .map(|error| object.error(PackageErrorKind::Template { error })),
-                    );
+                    if let Some(error) = find_template_error(&object.value) {
+                        errors.push(object.error(PackageErrorKind::Template { error }));
+                    }
                     objects.push(object);
                 }
                 Err(error) => errors.push(error),
@@ -97,15 +100,17 @@ fn parse_object(path: &str, bytes: &[u8], kinds: &[&str]) -> Result<Object, Pack
         return Err(file_error(PackageErrorKind::KindNotPlain { text: kind_line(&kind) }));
     }
     let name = value["metadata"]["name"].as_str().unwrap_or_default().to_owned();
-    let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c);
-    let is_name = (1..=MAX_NAME_LEN).contains(&name.len())
-        && name.chars().all(allowed)
-        && !name.starts_with(['-', '.'])
-        && !name.ends_with(['-', '.']);
-    if !is_name {
+    if !is_object_name(&name) {
         return Err(file_error(PackageErrorKind::Name { found: name.chars().take(60).collect() }));
     }
     Ok(Object { file: path.to_owned(), kind, name, value })
+}
+
+fn is_object_name(name: &str) -> bool {
+    (1..=MAX_NAME_LEN).contains(&name.len())
+        && name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c))
+        && !name.starts_with(['-', '.'])
+        && !name.ends_with(['-', '.'])
 }
 
 fn kind_line(kind: &str) -> String {
@@ -142,50 +147,50 @@ pub fn compare(objects: &[Object], errors: &mut Vec<PackageError>) {
         }
     }
     for object in objects {
-        let unknown = |object: String| PackageErrorKind::Unknown { object };
-        for (kind, name) in references(object).filter(|reference| !by_name.contains_key(reference))
-        {
-            errors.push(object.error(unknown(format!("{kind} {name}"))));
+        for (kind, name) in references(object) {
+            if !by_name.contains_key(&(kind, name)) {
+                let unknown = format!("{kind} {name}");
+                errors.push(object.error(PackageErrorKind::Unknown { object: unknown }));
+            }
         }
-        errors.extend(unknown_gvk(object, &by_name).map(|gvk| object.error(unknown(gvk))));
-        errors.extend(
-            expected_crd_name(object)
-                .map(|expected| object.error(PackageErrorKind::DefinitionName { expected })),
-        );
+        if let Some(gvk) = unknown_gvk(object, &by_name) {
+            errors.push(object.error(PackageErrorKind::Unknown { object: gvk }));
+        }
+        if let Some(expected) = expected_crd_name(object) {
+            errors.push(object.error(PackageErrorKind::DefinitionName { expected }));
+        }
     }
-    let title = |kind: &str, name: &str| format!("{kind} {name}").trim_end().to_owned();
     if !by_name.contains_key(&(BASELINE, platform::BASELINE)) {
-        errors.push(PackageError {
-            file: "baselines".into(),
-            kind: PackageErrorKind::MissingObject { object: title(BASELINE, platform::BASELINE) },
-        });
+        errors.push(missing_baseline(format!("{BASELINE} {}", platform::BASELINE)));
     }
     if !objects.iter().any(|object| object.kind == OPERATOR) {
-        errors.push(PackageError {
-            file: "baselines".into(),
-            kind: PackageErrorKind::MissingObject { object: title(OPERATOR, "") },
-        });
+        errors.push(missing_baseline(OPERATOR.to_owned()));
     }
+}
+
+fn missing_baseline(object: String) -> PackageError {
+    PackageError { file: "baselines".into(), kind: PackageErrorKind::MissingObject { object } }
 }
 
 /// Returns the objects that a baseline refers to: its operator baseline, pre-actions and
 /// configurations.
-fn references(object: &Object) -> impl Iterator<Item = (&str, &str)> {
+fn references(object: &Object) -> Vec<(&str, &str)> {
+    let mut references = Vec::new();
+    if object.kind != BASELINE && object.kind != OPERATOR {
+        return references;
+    }
     let spec = &object.value["spec"];
-    let is_baseline = [BASELINE, OPERATOR].contains(&object.kind.as_str());
-    let list = move |field: &str, kind: &'static str| {
-        let items = spec[field].as_array().into_iter().flatten().filter(move |_| is_baseline);
-        items.map(move |item| (kind, item["name"].as_str().unwrap_or_default()))
-    };
-    let operator = if object.kind == BASELINE {
-        spec["operatorBaseline"]["name"].as_str().map(|name| (OPERATOR, name))
-    } else {
-        None
-    };
-    operator
-        .into_iter()
-        .chain(list("preActions", ACTION))
-        .chain(list("configurations", CONFIGURATION))
+    if object.kind == BASELINE
+        && let Some(name) = spec["operatorBaseline"]["name"].as_str()
+    {
+        references.push((OPERATOR, name));
+    }
+    for (field, kind) in [("preActions", ACTION), ("configurations", CONFIGURATION)] {
+        for item in spec[field].as_array().into_iter().flatten() {
+            references.push((kind, item["name"].as_str().unwrap_or_default()));
+        }
+    }
+    references
 }
 
 /// Returns a baseline's `gvkName` if its operator baseline doesn't define it.

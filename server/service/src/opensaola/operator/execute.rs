@@ -113,16 +113,13 @@ async fn end_update(
 }
 
 fn enabled_package(cluster: &Cluster) -> Result<EnabledPackage> {
-    let none_enabled = || {
-        Error::new(
+    let Some((name, version)) = cluster.enabled_package() else {
+        return Err(Error::new(
             AppError::PlanOutdated,
             "could not change an operator: no package is enabled any more",
-        )
+        ));
     };
-    cluster
-        .enabled_package()
-        .map(|(name, version)| EnabledPackage { name, version })
-        .ok_or_else(none_enabled)
+    Ok(EnabledPackage { name, version })
 }
 
 /// Maps the error of a create request, where a conflict can only mean that the name is taken.

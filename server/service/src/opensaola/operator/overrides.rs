@@ -19,10 +19,12 @@ pub fn fields(deployment: &Value) -> Vec<FieldOverride> {
 fn walk(value: &Value, path: &str, is_visible: bool, overrides: &mut Vec<FieldOverride>) {
     match value {
         Value::Object(map) if !map.is_empty() => {
-            let is_variable = path.ends_with(']') && path.contains(".env[");
-            for (key, inner) in
-                map.iter().filter(|(key, _)| !(path.ends_with(']') && *key == "name"))
-            {
+            let is_item = path.ends_with(']');
+            let is_variable = is_item && path.contains(".env[");
+            for (key, inner) in map {
+                if is_item && key == "name" {
+                    continue;
+                }
                 let is_secret = key.to_ascii_lowercase().contains("password")
                     || (is_variable && !path.ends_with(&format!("[{UNMASKED_VARIABLE}]")));
                 walk(inner, &join(path, key), is_visible && !is_secret, overrides);
@@ -30,19 +32,20 @@ fn walk(value: &Value, path: &str, is_visible: bool, overrides: &mut Vec<FieldOv
         }
         Value::Array(items) if !items.is_empty() => {
             for (index, item) in items.iter().enumerate() {
-                let name = item
-                    .get("name")
-                    .and_then(Value::as_str)
-                    .map_or_else(|| index.to_string(), str::to_owned);
+                let name = match item.get("name") {
+                    Some(Value::String(name)) => name.clone(),
+                    _ => index.to_string(),
+                };
                 walk(item, &format!("{path}[{name}]"), is_visible, overrides);
             }
         }
         leaf => {
-            let text = leaf.as_str().map_or_else(|| leaf.to_string(), str::to_owned);
-            overrides.push(FieldOverride {
-                path: path.to_owned(),
-                value: if is_visible { text } else { MASK.to_owned() },
-            });
+            let value = match leaf {
+                _ if !is_visible => MASK.to_owned(),
+                Value::String(text) => text.clone(),
+                _ => leaf.to_string(),
+            };
+            overrides.push(FieldOverride { path: path.to_owned(), value });
         }
     }
 }

@@ -14,12 +14,9 @@ use crate::input::invalid;
 
 /// Parses the form. Fails with its first error.
 pub fn parse_form(cluster: &Cluster, form: &OperatorForm) -> Result<OperatorSpec> {
-    check(form, &cluster.offer().namespaces).map_err(|errors| {
-        let first =
-            errors.into_iter().next().map(|InvalidField { field, error }| invalid(field, error));
-        first.unwrap_or_else(|| {
-            Error::new(AppError::BadRequest, "could not accept the form of an operator")
-        })
+    check(form, &cluster.offer().namespaces).map_err(|errors| match errors.into_iter().next() {
+        Some(InvalidField { field, error }) => invalid(field, error),
+        None => Error::new(AppError::BadRequest, "could not accept the form of an operator"),
     })
 }
 
@@ -59,10 +56,9 @@ pub(crate) async fn change(
         .or(live.deployment.as_ref())
         .map(overrides::fields)
         .unwrap_or_default();
-    Ok((
-        OperatorPlan::change(&facts, &row, action, overridden, live.resource_version.clone()),
-        live,
-    ))
+    let plan =
+        OperatorPlan::change(&facts, &row, action, overridden, live.resource_version.clone());
+    Ok((plan, live))
 }
 
 /// Checks that the plan is unblocked and matches the confirmation.
