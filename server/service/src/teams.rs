@@ -43,19 +43,16 @@ impl TeamService {
     pub async fn list_teams(&self, cx: &RequestContext, search: &str) -> Result<Vec<Team>> {
         let rights = cx.rights();
         let search = search.trim().to_lowercase();
-        let is_match = |policy: &Policy| {
-            [&policy.team, &policy.scope.to_string()]
-                .iter()
-                .any(|text| text.to_lowercase().contains(&search))
-        };
+
         let usage_of = self.policies.usage_within(&Scope::Everything).await?;
         let mut teams = Vec::new();
         let mut after = None;
         loop {
             let batch = self.policies.list_policies(cx, after.as_ref(), BATCH_SIZE).await?;
             let policies = batch.policies.into_iter().map(|stored| stored.policy);
-            let listed = policies
-                .filter(|policy| rights.may_within(Verb::View, &policy.scope) && is_match(policy));
+            let listed = policies.filter(|policy| {
+                rights.may_within(Verb::View, &policy.scope) && is_match(policy, &search)
+            });
             teams.extend(listed.map(|policy| to_team(usage_of(&policy.scope), policy)));
             after = batch.next;
             if after.is_none() {
@@ -87,9 +84,10 @@ impl TeamService {
         query: &TeamQuery,
     ) -> Result<Option<TeamPage>> {
         let rights = cx.rights();
-        let is_visible =
-            |scope: &Scope| scope.path().is_none() && rights.may_within(Verb::View, scope);
-        let Some(scope) = query.scope.parse().ok().filter(is_visible) else { return Ok(None) };
+        let Ok(scope) = query.scope.parse::<Scope>() else { return Ok(None) };
+        if scope.path().is_some() || !rights.may_within(Verb::View, &scope) {
+            return Ok(None);
+        }
         let Some(stored) = self.policies.get_policy(cx, &scope).await? else { return Ok(None) };
         let open = RequestQuery {
             view: RequestView::Open.into_str().into(),
@@ -144,4 +142,10 @@ fn to_team(usage: ScopeUsage, policy: Policy) -> Team {
         ceilings: policy.ceilings,
         usage,
     }
+}
+
+/// Returns whether the team's name or scope contains a lower-case text.
+fn is_match(policy: &Policy, search: &str) -> bool {
+    policy.team.to_lowercase().contains(search)
+        || policy.scope.to_string().to_lowercase().contains(search)
 }

@@ -215,6 +215,7 @@ impl TimelineService {
                 .without_before(since);
             paths.push(PathSeries { path, series });
         }
+
         let peak = |path: &PathSeries| {
             path.series.lines.iter().flat_map(|line| line.values.iter().flatten()).copied().max()
         };
@@ -235,15 +236,19 @@ impl TimelineService {
         window: Series,
     ) -> Result<(Series, bool)> {
         let mut series = self.store.read_series(name, window).await?;
-        let has_gaps = || series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none);
-        let source = self.backfill_source(name, &series).filter(|_| has_gaps());
+        let source = match self.backfill_source(name, &series) {
+            Some(source) if has_gaps(&series) => Some(source),
+            _ => None,
+        };
         let Some((source, status)) = source.zip(self.lookup.status_of(name).ok()) else {
             return Ok((series.without_before(since), false));
         };
         let pods: Vec<_> =
             status.members.iter().map(|member| (member.pod.as_str(), member.myid)).collect();
         let past = Prometheus(source).history(&name.namespace, &pods, &series).await;
-        past.iter().for_each(|past| series.fill_gaps(past));
+        if let Ok(past) = &past {
+            series.fill_gaps(past);
+        }
         Ok((series.without_before(since), past.is_err()))
     }
 
@@ -382,42 +387,46 @@ fn data_start(entries: &Entries, series: &Series) -> Option<Timestamp> {
     if entries.older.is_some() {
         return None;
     }
-    let measured_at = series.at(series
-        .lines
-        .iter()
-        .filter_map(|line| line.values.iter().position(Option::is_some))
-        .min()?);
+    let first_points =
+        series.lines.iter().filter_map(|line| line.values.iter().position(Option::is_some));
+    let measured_at = series.at(first_points.min()?);
     Some(entries.items.last().map_or(measured_at, |(at, _)| measured_at.min(*at)))
 }
 
 fn operations_in(entries: &[Entry]) -> Vec<OperationRow> {
     entries
         .iter()
-        .filter_map(
-            |(_, event)| if let Event::Operation(row) = event { Some(row.clone()) } else { None },
-        )
+        .filter_map(|(_, event)| match event {
+            Event::Operation(row) => Some(row.clone()),
+            _ => None,
+        })
         .collect()
 }
 
 /// Returns the first event for each marker and point of `series`, oldest first. The band of an
 /// operation stands for the changes during it.
 fn marked_entries(entries: &[Entry], operations: &[OperationRow], series: &Series) -> Vec<Entry> {
-    let is_in_band = |at: Timestamp| {
-        operations.iter().any(|row| {
-            row.requested_at.floor_to_second() <= at && row.ended_at.is_none_or(|end| at <= end)
-        })
-    };
     let mut taken = HashSet::new();
     let mut marked = Vec::new();
     for (at, event) in entries.iter().rev() {
         let Some(marker) = event.marker() else { continue };
-        if (marker == Marker::Fault || !is_in_band(*at))
-            && taken.insert((marker, series.point(*at)))
-        {
+        let is_shown = marker == Marker::Fault || !is_in_band(operations, *at);
+        if is_shown && taken.insert((marker, series.point(*at))) {
             marked.push((*at, event.clone()));
         }
     }
     marked
+}
+
+fn is_in_band(operations: &[OperationRow], at: Timestamp) -> bool {
+    operations.iter().any(|row| {
+        row.requested_at.floor_to_second() <= at && row.ended_at.is_none_or(|end| at <= end)
+    })
+}
+
+/// Returns whether any point but the last has no measurement.
+fn has_gaps(series: &Series) -> bool {
+    series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none)
 }
 
 #[cfg(test)]

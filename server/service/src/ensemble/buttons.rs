@@ -6,13 +6,6 @@ use menagerie_view::ensemble::page::{ActionAvailability, ActionButton, Blocker};
 
 /// Returns a button for each action that is offered.
 pub fn action_buttons(abilities: &[ActionAvailability]) -> Vec<ActionButton> {
-    let blocker = |fact: &GuardFact| Blocker {
-        kind: fact.into(),
-        reasons: std::array::from_fn(|index| {
-            let text = Messages::for_language(Language::VARIANTS[index]);
-            (text.plan.guard)(fact)
-        }),
-    };
     let offered = abilities.iter().filter(|ability| ability.is_offered());
     offered
         .map(|ability| ActionButton {
@@ -20,6 +13,14 @@ pub fn action_buttons(abilities: &[ActionAvailability]) -> Vec<ActionButton> {
             blocker: ability.blocked_by.as_ref().map(blocker),
         })
         .collect()
+}
+
+fn blocker(fact: &GuardFact) -> Blocker {
+    let reasons = std::array::from_fn(|index| {
+        let text = Messages::for_language(Language::VARIANTS[index]);
+        (text.plan.guard)(fact)
+    });
+    Blocker { kind: fact.into(), reasons }
 }
 
 #[cfg(test)]

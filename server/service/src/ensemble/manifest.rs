@@ -93,14 +93,13 @@ impl EnsembleService {
 
 /// Returns the requested object, which defaults to the first.
 fn select_object(objects: &[ObjectRef], query: &ManifestQuery) -> Result<ObjectRef> {
-    let is_requested = |object: &&ObjectRef| {
-        query.kind.is_empty() || (object.kind == query.kind && object.name == query.object)
+    let requested = if query.kind.is_empty() {
+        objects.first()
+    } else {
+        objects.iter().find(|object| object.kind == query.kind && object.name == query.object)
     };
-    let not_found = || {
-        Error::new(
-            AppError::NoObject { object: format!("{} {}", query.kind, query.object) },
-            "could not find object",
-        )
-    };
-    objects.iter().find(is_requested).cloned().ok_or_else(not_found)
+    requested.cloned().ok_or_else(|| {
+        let object = format!("{} {}", query.kind, query.object);
+        Error::new(AppError::NoObject { object }, "could not find object")
+    })
 }

@@ -57,14 +57,12 @@ impl EnsembleService {
             self.read_logs(cx, name, &LogQuery { pod: pod.clone(), ..LogQuery::default() }).await;
         let text = page.map_err(|error| error.kind).map(|page| {
             let unread = page.unread.iter().map(|(_, error)| format!("# {error}\n"));
-            unread
-                .chain(
-                    page.entries
-                        .iter()
-                        .rev()
-                        .map(|entry| format!("{} {}\n", entry.at().rfc3339(), entry.text)),
-                )
-                .collect()
+            let entries = page
+                .entries
+                .iter()
+                .rev()
+                .map(|entry| format!("{} {}\n", entry.at().rfc3339(), entry.text));
+            unread.chain(entries).collect()
         });
         (pod, text)
     }

@@ -105,17 +105,20 @@ fn backup_values(config: &BackupConfig) -> Vec<(String, String)> {
             ("azure.prefix", azure.prefix.clone()),
         ]);
     }
-    let list =
-        |scopes: &[Scope]| scopes.iter().map(Scope::to_string).collect::<Vec<_>>().join(", ");
+
     values.extend([
-        ("ensembles", list(&config.ensembles)),
+        ("ensembles", join_scopes(&config.ensembles)),
         ("every_hours", config.every_hours.to_string()),
         ("keep", config.keep.to_string()),
-        ("exact.ensembles", list(&config.exact.ensembles)),
-        ("exact.ship_logs", list(&config.exact.ship_logs)),
+        ("exact.ensembles", join_scopes(&config.exact.ensembles)),
+        ("exact.ship_logs", join_scopes(&config.exact.ship_logs)),
         ("exact.ship_every_s", config.exact.ship_every_s.to_string()),
     ]);
     values.into_iter().map(|(key, value)| (format!("backup.{key}"), value)).collect()
+}
+
+fn join_scopes(scopes: &[Scope]) -> String {
+    scopes.iter().map(Scope::to_string).collect::<Vec<_>>().join(", ")
 }
 
 #[cfg(test)]

@@ -54,8 +54,7 @@ impl FleetService {
             .await
             .ok_or_warn("could not list the resolved alerts");
         let is_truncated = stored.as_ref().is_some_and(|stored| stored.is_truncated);
-        let resolved_row =
-            |alert| AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() };
+
         let resolved: Option<Vec<AlertRow>> =
             stored.map(|stored| stored.alerts.into_iter().map(resolved_row).collect());
         let firing = self.alerts.list_alerts(cx, scope);
@@ -93,7 +92,8 @@ impl FleetService {
             rules,
             mutes: self.alerts.list_mutes(cx, scope),
             resolved: resolved.map(|rows| {
-                list(rows, if is_tab { Grouping::Incident } else { grouping }, &query.resolved_page)
+                let grouping = if is_tab { Grouping::Incident } else { grouping };
+                list(rows, grouping, &query.resolved_page)
             }),
             is_truncated,
             window,
@@ -131,12 +131,12 @@ impl FleetService {
         else {
             return None;
         };
-        self.lookup
-            .status_of(name)
-            .ok()?
-            .members
-            .iter()
-            .find(|member| member.pod == *pod)
-            .map(|member| member.myid)
+        let status = self.lookup.status_of(name).ok()?;
+        let member = status.members.iter().find(|member| member.pod == *pod)?;
+        Some(member.myid)
     }
+}
+
+fn resolved_row(alert: Alert) -> AlertRow {
+    AlertRow { alert, muted_until: None, can_change: false, remedies: Vec::new() }
 }

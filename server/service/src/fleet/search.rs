@@ -55,9 +55,10 @@ impl FleetService {
         let open = self.open_operations.borrow().clone();
         let ensembles: Vec<_> = hits
             .iter()
-            .filter_map(
-                |hit| if let SearchHit::Ensemble { name, .. } = hit { Some(name) } else { None },
-            )
+            .filter_map(|hit| match hit {
+                SearchHit::Ensemble { name, .. } => Some(name),
+                _ => None,
+            })
             .collect();
         let running = open
             .iter()

@@ -20,23 +20,17 @@ use super::FleetService;
 impl FleetService {
     /// Runs the simulation on the in-memory state.
     pub fn what_if(&self, cx: &RequestContext, query: &WhatIfQuery) -> WhatIfPage {
-        let describe = |node: Node| {
-            (
-                node.name.clone(),
-                (node.zone().cloned(), node.taints.iter().any(|taint| taint.key == CORDONED)),
-            )
-        };
-        let nodes = self.clusters.iter().map(|cluster| {
-            (
-                cluster.name().to_owned(),
-                cluster.nodes().into_iter().flatten().map(describe).collect(),
-            )
-        });
-        analysis::simulate(
-            &self.visible_statuses(&cx.rights().scopes(Verb::View)),
-            &nodes.collect(),
-            query,
-        )
+        let mut nodes = analysis::Nodes::new();
+        for cluster in self.clusters.iter() {
+            let states = cluster
+                .nodes()
+                .into_iter()
+                .flatten()
+                .map(|node| (node.name.clone(), node_state(&node)));
+            nodes.insert(cluster.name().to_owned(), states.collect());
+        }
+        let statuses = self.visible_statuses(&cx.rights().scopes(Verb::View));
+        analysis::simulate(&statuses, &nodes, query)
     }
 
     /// Returns the cordoned nodes that host members of these ensembles, by cluster.
@@ -56,5 +50,12 @@ impl FleetService {
             CordonedNodes { cluster: cluster.name().to_owned(), nodes }
         });
         by_cluster.filter(|cordoned| !cordoned.nodes.is_empty()).collect()
+    }
+}
+
+fn node_state(node: &Node) -> analysis::NodeState {
+    analysis::NodeState {
+        zone: node.zone().cloned(),
+        is_cordoned: node.taints.iter().any(|taint| taint.key == CORDONED),
     }
 }

@@ -14,8 +14,10 @@ const DEFAULT_RANGE: &str = "1h";
 /// that the page keeps its controls.
 pub(crate) fn page_window(query: &TimeQuery, now: Timestamp) -> Result<TimeWindow> {
     let zone = Zone::find(&query.tz.trim().replace(' ', "_"));
-    let error = zone.is_none().then_some(TimeError::Zone);
-    let zone = zone.unwrap_or_else(Zone::utc);
+    let (zone, error) = match zone {
+        Some(zone) => (zone, None),
+        None => (Zone::utc(), Some(TimeError::Zone)),
+    };
     Ok(match resolve_window(query, &zone, now) {
         Ok(window) => TimeWindow { error, ..window },
         Err(_) => TimeWindow {
@@ -57,8 +59,9 @@ pub(crate) fn resolve_window(query: &TimeQuery, zone: &Zone, now: Timestamp) -> 
         (to.plus_ms(-span), to)
     };
     // Pages also show times outside the range, such as the start of an alert or the end of a mute.
-    let period = from.min(at.unwrap_or(from)).plus_ms(-MAX_SPAN_MS)
-        ..now.max(at.unwrap_or(now)).plus_ms(MAX_SPAN_MS);
+    let first = from.min(at.unwrap_or(from));
+    let last = now.max(at.unwrap_or(now));
+    let period = first.plus_ms(-MAX_SPAN_MS)..last.plus_ms(MAX_SPAN_MS);
     Ok(TimeWindow { from, to, at, query, zone: zone.offsets(&period), error: None, now })
 }
 

@@ -17,22 +17,24 @@ pub fn mask(value: &mut Value) {
         }
         Value::Array(items) => {
             // The two preceding arguments, enough to recognise `addauth digest`.
-            let mut before: [String; 2] = Default::default();
+            let mut second_last = String::new();
+            let mut last = String::new();
             for item in items {
                 let text = item.as_str().unwrap_or_default().to_owned();
                 let is_secret = !text.is_empty()
-                    && !mask_secrets(&format!(" {} {} {text}", before[0], before[1]))
+                    && !mask_secrets(&format!(" {second_last} {last} {text}"))
                         .ends_with(&mask_secrets(&text));
                 if is_secret {
                     *item = MASK.into()
                 } else {
                     mask(item)
                 }
-                before = if is_secret || text.contains([' ', '=', '\n']) {
-                    Default::default()
+                if is_secret || text.contains([' ', '=', '\n']) {
+                    second_last.clear();
+                    last.clear();
                 } else {
-                    [mem::take(&mut before[1]), text]
-                };
+                    second_last = mem::replace(&mut last, text);
+                }
             }
         }
         Value::Object(fields) => {

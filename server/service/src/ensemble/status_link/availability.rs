@@ -33,30 +33,46 @@ pub fn days(
     now: Timestamp,
 ) -> Vec<StatusDay> {
     let ends = states.iter().skip(1).map(|(at, _)| *at).chain([now]);
-    let spans: Vec<_> = states.iter().zip(ends).collect();
-    let day = |day: Timestamp| {
+    let spans: Vec<Span> =
+        states.iter().zip(ends).map(|(&(from, state), to)| Span { from, to, state }).collect();
+    let mut days = Vec::new();
+    for index in 0..DAYS {
+        let day = first_day(now).plus_ms(index * DAY);
         let is_recorded =
             recorded.contains(&day) || states.iter().any(|(at, _)| at.floor(DAY) == day);
-        let duration_ms = |target: Availability| -> u64 {
-            let matching = spans.iter().filter(|((_, state), _)| *state == target && is_recorded);
-            matching
-                .map(|((from, _), to)| {
-                    u64::try_from((*to).min(day.plus_ms(DAY)).ms() - (*from).max(day).ms())
-                        .unwrap_or(0)
-                })
-                .sum()
-        };
-        let worst =
-            [Availability::Unavailable, Availability::Available, Availability::InMaintenance]
-                .into_iter()
-                .find(|state| duration_ms(*state) > 0);
-        StatusDay {
-            day,
-            worst: worst.unwrap_or(Availability::Unknown),
-            down_ms: duration_ms(Availability::Unavailable),
-        }
-    };
-    (0..DAYS).map(|index| day(first_day(now).plus_ms(index * DAY))).collect()
+        let known = if is_recorded { spans.as_slice() } else { &[] };
+        days.push(summarize(day, known));
+    }
+    days
+}
+
+/// A period with one availability.
+struct Span {
+    from: Timestamp,
+    to: Timestamp,
+    state: Availability,
+}
+
+fn summarize(day: Timestamp, spans: &[Span]) -> StatusDay {
+    let worst = [Availability::Unavailable, Availability::Available, Availability::InMaintenance]
+        .into_iter()
+        .find(|state| duration_ms(day, spans, *state) > 0);
+    StatusDay {
+        day,
+        worst: worst.unwrap_or(Availability::Unknown),
+        down_ms: duration_ms(day, spans, Availability::Unavailable),
+    }
+}
+
+/// Returns how much of the day was spent in a state.
+fn duration_ms(day: Timestamp, spans: &[Span], state: Availability) -> u64 {
+    let mut total = 0;
+    for span in spans.iter().filter(|span| span.state == state) {
+        let from = span.from.max(day);
+        let to = span.to.min(day.plus_ms(DAY));
+        total += u64::try_from(to.ms() - from.ms()).unwrap_or(0);
+    }
+    total
 }
 
 #[cfg(test)]

@@ -40,7 +40,6 @@ impl<'a> Filter<'a> {
     /// Returns whether an ensemble matches. Reads only the fields being filtered, because most of a
     /// thousand rows aren't in the CPU cache.
     pub fn matches(&self, status: &EnsembleStatus, operations: Operations<'_>) -> bool {
-        let field_matches = |expected: &str, value: &str| expected.is_empty() || expected == value;
         self.health.is_none_or(|health| health == status.health)
             && field_matches(self.cluster, &status.name.cluster)
             && field_matches(self.namespace, &status.name.namespace)
@@ -59,21 +58,23 @@ impl<'a> Filter<'a> {
 
     /// Returns the name most similar to the search terms, if any is similar enough.
     pub fn nearest(&self, statuses: &[Arc<EnsembleStatus>]) -> Option<EnsembleName> {
-        let similarity = |name: &EnsembleName| {
-            let score = |term: &String| {
-                [name.name.as_str(), name.namespace.as_str()]
-                    .into_iter()
-                    .map(|part| strsim::jaro_winkler(term, part))
-                    .fold(0.0, f64::max)
-            };
-            self.terms.iter().map(score).fold(0.0, f64::max)
-        };
         statuses
             .iter()
-            .map(|status| (similarity(&status.name), &status.name))
+            .map(|status| (self.similarity(&status.name), &status.name))
             .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
             .max_by(|(a, _), (b, _)| a.total_cmp(b))
             .map(|(_, name)| name.clone())
+    }
+
+    /// Returns the best similarity of any term to the name or the namespace.
+    fn similarity(&self, name: &EnsembleName) -> f64 {
+        let mut best: f64 = 0.0;
+        for term in &self.terms {
+            for part in [&name.name, &name.namespace] {
+                best = best.max(strsim::jaro_winkler(term, part));
+            }
+        }
+        best
     }
 }
 
@@ -86,4 +87,8 @@ fn contains_term(status: &EnsembleStatus, term: &str) -> bool {
         || status.members.iter().any(|m| {
             has(&m.pod) || m.facts.as_ref().and_then(|f| f.node.as_deref()).is_some_and(has)
         })
+}
+
+fn field_matches(expected: &str, value: &str) -> bool {
+    expected.is_empty() || expected == value
 }

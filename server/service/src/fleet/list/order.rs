@@ -18,26 +18,29 @@ pub fn sort(rows: &mut [&EnsembleStatus], query: &FleetQuery) {
 }
 
 fn cmp_column(column: Sort, descending: bool, a: &EnsembleStatus, b: &EnsembleStatus) -> Ordering {
-    let cmp_optional = |a: Option<u64>, b: Option<u64>| match (a, b) {
-        (Some(a), Some(b)) => reverse_if(a.cmp(&b), descending),
-        (a, b) => b.is_some().cmp(&a.is_some()),
-    };
     match column {
         Sort::Health => reverse_if(health_rank(a).cmp(&health_rank(b)), descending),
         Sort::Name => reverse_if(a.name.cmp(&b.name), descending),
-        Sort::Survives => cmp_optional(
-            super::fault_tolerance(a).map(u64::from),
-            super::fault_tolerance(b).map(u64::from),
-        ),
-        Sort::Lag => cmp_optional(a.lag.map(u64::from), b.lag.map(u64::from)),
+        Sort::Survives => {
+            cmp_optional(super::fault_tolerance(a), super::fault_tolerance(b), descending)
+        }
+        Sort::Lag => cmp_optional(a.lag, b.lag, descending),
         Sort::Cluster => reverse_if(a.name.cluster.cmp(&b.name.cluster), descending),
-        Sort::Version => match (&a.version, &b.version) {
-            (Some(a), Some(b)) => reverse_if(cmp_natural(a, b), descending),
-            (a, b) => b.is_some().cmp(&a.is_some()),
-        },
-        Sort::Znodes => cmp_optional(a.znodes, b.znodes),
-        Sort::Clients => cmp_optional(a.clients.map(u64::from), b.clients.map(u64::from)),
+        Sort::Version => cmp_optional(
+            a.version.as_deref().map(natural_key),
+            b.version.as_deref().map(natural_key),
+            descending,
+        ),
+        Sort::Znodes => cmp_optional(a.znodes, b.znodes, descending),
+        Sort::Clients => cmp_optional(a.clients, b.clients, descending),
         Sort::Since => reverse_if(a.since.cmp(&b.since), descending),
+    }
+}
+
+fn cmp_optional<T: Ord>(a: Option<T>, b: Option<T>, descending: bool) -> Ordering {
+    match (a, b) {
+        (Some(a), Some(b)) => reverse_if(a.cmp(&b), descending),
+        (a, b) => b.is_some().cmp(&a.is_some()),
     }
 }
 
@@ -53,8 +56,9 @@ fn reverse_if(order: Ordering, descending: bool) -> Ordering {
 /// Compares dot-separated parts, numerically where possible: `3.9.4` before `3.10.0`, and `3`
 /// before `11`.
 pub fn cmp_natural(a: &str, b: &str) -> Ordering {
-    let parts = |text: &str| -> Vec<(u64, String)> {
-        text.split('.').map(|part| (part.parse().unwrap_or(u64::MAX), part.to_owned())).collect()
-    };
-    parts(a).cmp(&parts(b))
+    natural_key(a).cmp(&natural_key(b))
+}
+
+fn natural_key(text: &str) -> Vec<(u64, &str)> {
+    text.split('.').map(|part| (part.parse().unwrap_or(u64::MAX), part)).collect()
 }

@@ -24,9 +24,9 @@ pub fn group_by_kind(
             .filter(|finding| is_open(status, finding) && include(&status.name, finding));
         let mut counted_kinds = BTreeSet::new();
         for finding in open {
-            let empty_group =
-                || (finding.severity(), FindingGroup { rows: Vec::new(), ensembles: 0 });
-            let (severity, group) = kinds.entry(finding.kind()).or_insert_with(empty_group);
+            let empty = FindingGroup { rows: Vec::new(), ensembles: 0 };
+            let (severity, group) =
+                kinds.entry(finding.kind()).or_insert((finding.severity(), empty));
             *severity = (*severity).min(finding.severity());
             group.ensembles += u32::from(counted_kinds.insert(finding.kind()));
             if group.rows.len() < MAX_ROWS_PER_KIND {

@@ -34,17 +34,20 @@ impl FleetService {
                     .iter()
                     .any(|other| scopes.iter().any(|visible| visible.intersect(other).is_some()))
         };
-        let visible = views.iter().filter(|view| {
-            view.account == account || (view.is_shared && shares_scope(view.account))
-        });
-        let view = |view: &StoredView| SavedView {
-            id: view.id.to_string(),
-            name: view.name.clone(),
-            query: routes::parse_query(&view.query),
-            is_shared: view.is_shared,
-            removable: view.account == account || is_admin,
-        };
-        visible.map(view).collect()
+        let mut visible = Vec::new();
+        for view in views.iter() {
+            let is_own = view.account == account;
+            if is_own || (view.is_shared && shares_scope(view.account)) {
+                visible.push(SavedView {
+                    id: view.id.to_string(),
+                    name: view.name.clone(),
+                    query: routes::parse_query(&view.query),
+                    is_shared: view.is_shared,
+                    removable: is_own || is_admin,
+                });
+            }
+        }
+        visible
     }
 
     pub async fn save_view(
@@ -77,11 +80,15 @@ impl FleetService {
     /// Removes a view, for its owner or a global administrator.
     pub async fn remove_view(&self, cx: &RequestContext, id: &str) -> Result<()> {
         let owner = (!cx.rights().may_everywhere(Verb::Admin)).then(|| cx.account());
-        let not_found = || Error::new(AppError::NoPage, "could not find a saved view");
+
         let id = Uuid::parse_str(id).map_err(|_| not_found())?;
         if !self.store.remove_view(id, owner).await? {
             return Err(not_found());
         }
         self.refresh_notes().await
     }
+}
+
+fn not_found() -> Error {
+    Error::new(AppError::NoPage, "could not find a saved view")
 }

@@ -104,25 +104,25 @@ fn find_matches(
             }
         }
     }
-    let node = |((cluster, node), members): ((&str, &str), u16)| {
-        (60, SearchHit::Node { cluster: cluster.into(), node: node.into(), members })
-    };
     results.extend(members);
-    results.extend(nodes.into_iter().map(node));
+    for ((cluster, node), members) in nodes {
+        results.push((60, SearchHit::Node { cluster: cluster.into(), node: node.into(), members }));
+    }
     results
 }
 
 /// Returns the mean score of the terms, if all of them match.
 fn ensemble_score(status: &EnsembleStatus, terms: &[String], score: Scorer) -> Option<u16> {
     let name = &status.name;
-    let best = |term: &String| {
-        [&name.name, &name.namespace, &name.cluster]
-            .into_iter()
-            .map(|part| score(term, part))
-            .max()
-            .filter(|score| *score > 0)
-    };
-    let sum = terms.iter().map(best).try_fold(0, |sum, score| Some(sum + score?))?;
+    let mut sum = 0;
+    for term in terms {
+        let parts = [&name.name, &name.namespace, &name.cluster];
+        let best = parts.into_iter().map(|part| score(term, part)).max()?;
+        if best == 0 {
+            return None;
+        }
+        sum += best;
+    }
     Some(sum / u16::try_from(terms.len()).unwrap_or(u16::MAX))
 }
 
@@ -140,7 +140,8 @@ fn fuzzy_score(term: &str, name: &str) -> u16 {
     let is_similar = |part: &str| strsim::jaro_winkler(term, part) >= MIN_SIMILARITY;
     let is_match = term.chars().count() >= MIN_FUZZY_CHARS
         && (is_similar(name) || name.split(['-', '.', '_']).any(is_similar));
-    substring_score(term, name).max(if is_match { 30 } else { 0 })
+    let score = substring_score(term, name);
+    if is_match { score.max(30) } else { score }
 }
 
 #[cfg(test)]

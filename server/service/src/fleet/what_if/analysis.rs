@@ -11,8 +11,43 @@ use menagerie_view::fleet::what_if::{
     AffectedEnsemble, FailureDomain, Loss, WhatIfPage, WhatIfQuery, split_names,
 };
 
-/// Each node's zone and whether it is cordoned, by cluster and node name.
-pub type Nodes = BTreeMap<String, BTreeMap<String, (Option<String>, bool)>>;
+/// The nodes by cluster and name.
+pub type Nodes = BTreeMap<String, BTreeMap<String, NodeState>>;
+
+pub struct NodeState {
+    pub zone: Option<String>,
+    pub is_cordoned: bool,
+}
+
+/// Where a member runs, as far as that is known.
+struct Placement<'a> {
+    node: Option<&'a str>,
+    zone: Option<&'a str>,
+}
+
+/// The names in one field of the query, each with whether it has matched a member.
+struct Selection<'a>(BTreeMap<&'a str, bool>);
+
+impl<'a> Selection<'a> {
+    fn parse(names: &'a str) -> Self {
+        Self(split_names(names).map(|name| (name, false)).collect())
+    }
+
+    /// Returns whether the name is selected, and marks it as matched.
+    fn mark(&mut self, name: &str) -> bool {
+        let Some(is_matched) = self.0.get_mut(name) else { return false };
+        *is_matched = true;
+        true
+    }
+
+    fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    fn unmatched(&self) -> impl Iterator<Item = String> {
+        self.0.iter().filter(|(_, is_matched)| !**is_matched).map(|(name, _)| (*name).to_owned())
+    }
+}
 
 /// Computes the impact on these ensembles of losing everything that `query` selects.
 pub fn simulate(
@@ -20,56 +55,51 @@ pub fn simulate(
     nodes: &Nodes,
     query: &WhatIfQuery,
 ) -> WhatIfPage {
-    let selected = [&query.nodes, &query.zones, &query.pods].map(String::as_str).map(split_names);
-    let mut selected =
-        selected.map(|names| names.map(|name| (name, false)).collect::<BTreeMap<_, _>>());
+    let mut lost_nodes = Selection::parse(&query.nodes);
+    let mut lost_zones = Selection::parse(&query.zones);
+    let mut lost_pods = Selection::parse(&query.pods);
     let mut pods = BTreeSet::new();
     let mut affected = Vec::new();
-    for status in statuses
-        .iter()
-        .filter(|status| query.cluster.is_empty() || status.name.cluster == query.cluster)
-    {
-        pods.extend(
-            status.members.iter().map(|member| format!("{}/{}", status.name.namespace, member.pod)),
-        );
-        let mut is_lost = |member: &&Member| {
-            let [node, zone] = node_and_zone(status, member, nodes);
+    for status in statuses {
+        if !query.cluster.is_empty() && status.name.cluster != query.cluster {
+            continue;
+        }
+        let mut lost = Vec::new();
+        for member in &status.members {
+            let Placement { node, zone } = placement(status, member, nodes);
             let pod = format!("{}/{}", status.name.namespace, member.pod);
-            let names =
-                [(0, node), (1, zone), (2, Some(pod.as_str())), (2, Some(member.pod.as_str()))];
-            names
-                .into_iter()
-                .filter_map(|(kind, name)| {
-                    selected[kind].get_mut(name?).map(|is_matched| *is_matched = true)
-                })
-                .count()
-                > 0
-        };
-        let lost: Vec<&Member> = status.members.iter().filter(&mut is_lost).collect();
-        affected.extend((!lost.is_empty()).then(|| impact_of_losing(status, &lost)));
+            // Every name is marked, even if another has already selected the member.
+            let matches = [
+                node.is_some_and(|node| lost_nodes.mark(node)),
+                zone.is_some_and(|zone| lost_zones.mark(zone)),
+                lost_pods.mark(&pod),
+                lost_pods.mark(&member.pod),
+            ];
+            if matches.contains(&true) {
+                lost.push(member);
+            }
+            pods.insert(pod);
+        }
+        if !lost.is_empty() {
+            affected.push(impact_of_losing(status, &lost));
+        }
     }
     affected.sort_by_key(|ensemble| ensemble.loss);
-    let unmatched = selected
-        .iter()
-        .flatten()
-        .filter(|(_, is_matched)| !**is_matched)
-        .map(|(name, _)| (*name).to_owned())
-        .collect();
+    let selections = [lost_nodes, lost_zones, lost_pods];
+    let has_selection = !selections.iter().all(Selection::is_empty);
+    let unmatched = selections.iter().flat_map(Selection::unmatched).collect();
     WhatIfPage {
-        affected: selected.iter().any(|names| !names.is_empty()).then_some(affected),
+        affected: has_selection.then_some(affected),
         unmatched,
         domains: failure_domains(statuses, nodes),
         pods: pods.into_iter().collect(),
     }
 }
 
-fn node_and_zone<'a>(
-    status: &EnsembleStatus,
-    member: &'a Member,
-    nodes: &'a Nodes,
-) -> [Option<&'a str>; 2] {
+fn placement<'a>(status: &EnsembleStatus, member: &'a Member, nodes: &'a Nodes) -> Placement<'a> {
     let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
-    [node, node.and_then(|node| nodes.get(&status.name.cluster)?.get(node)?.0.as_deref())]
+    let zone = node.and_then(|node| nodes.get(&status.name.cluster)?.get(node)?.zone.as_deref());
+    Placement { node, zone }
 }
 
 fn impact_of_losing(status: &EnsembleStatus, lost: &[&Member]) -> AffectedEnsemble {
@@ -115,11 +145,12 @@ fn failure_domains(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes) -> Vec<Failu
     for status in statuses {
         let mut by_domain: BTreeMap<(bool, &str), Vec<&Member>> = BTreeMap::new();
         for member in &status.members {
-            for (is_zone, name) in
-                [false, true].into_iter().zip(node_and_zone(status, member, nodes))
-            {
-                name.into_iter()
-                    .for_each(|name| by_domain.entry((is_zone, name)).or_default().push(member));
+            let Placement { node, zone } = placement(status, member, nodes);
+            if let Some(node) = node {
+                by_domain.entry((false, node)).or_default().push(member);
+            }
+            if let Some(zone) = zone {
+                by_domain.entry((true, zone)).or_default().push(member);
             }
         }
         for ((is_zone, name), lost) in by_domain {
@@ -129,21 +160,21 @@ fn failure_domains(statuses: &[Arc<EnsembleStatus>], nodes: &Nodes) -> Vec<Failu
                 .push(impact_of_losing(status, &lost).loss);
         }
     }
-    let domain = |((cluster, is_zone, name), losses): ((&str, bool, &str), Vec<Loss>)| {
-        let worst = *losses.iter().min()?;
+    let mut domains = Vec::new();
+    for ((cluster, is_zone, name), losses) in losses {
+        let Some(&worst) = losses.iter().min() else { continue };
         let node = nodes.get(cluster).and_then(|nodes| nodes.get(name));
         let ensembles = losses.iter().filter(|loss| **loss == worst).count() as u32;
-        let is_cordoned = !is_zone && node.is_some_and(|node| node.1);
-        Some(FailureDomain {
+        let is_cordoned = !is_zone && node.is_some_and(|node| node.is_cordoned);
+        domains.push(FailureDomain {
             cluster: cluster.into(),
             name: name.into(),
             is_zone,
             is_cordoned,
             worst,
             ensembles,
-        })
-    };
-    let mut domains: Vec<FailureDomain> = losses.into_iter().filter_map(domain).collect();
+        });
+    }
     domains.sort_by_key(|domain| (!domain.is_cordoned, domain.worst, Reverse(domain.ensembles)));
     domains
 }
@@ -172,8 +203,9 @@ mod tests {
                 .map(Arc::make_mut)
                 .for_each(|facts| facts.node = Some(format!("n{}", member.myid.min(3))));
         }
-        let node_info = [("n1", "east"), ("n2", "east"), ("n3", "west")]
-            .map(|(node, zone)| (node.into(), (Some(zone.into()), node == "n2")));
+        let node_info = [("n1", "east"), ("n2", "east"), ("n3", "west")].map(|(node, zone)| {
+            (node.into(), NodeState { zone: Some(zone.into()), is_cordoned: node == "n2" })
+        });
         let query = WhatIfQuery {
             cluster: String::new(),
             nodes: nodes.into(),

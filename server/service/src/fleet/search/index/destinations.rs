@@ -83,23 +83,21 @@ fn global_pages(context: &SearchContext, terms: &[String]) -> Vec<(u16, SearchHi
 
 fn znode_actions(context: &SearchContext, terms: &[String]) -> Vec<(u16, SearchHit)> {
     let (Some(ensemble), Some(path)) = (context.ensemble, &context.path) else { return Vec::new() };
-    let to_hit = |action: ZnodeAction| {
-        let is_match =
-            remaining_terms(terms, |text| [(text.znode_change.open)(action), "znode"])?.is_empty();
-        // "Delete" comes before "Delete children".
-        let score = SELECTED_ZNODE + u16::from(action != ZnodeAction::Clear);
-        is_match.then(|| {
-            (
-                score,
-                SearchHit::Znode {
-                    ensemble: ensemble.clone(),
-                    path: path.clone(),
-                    action: Some(action),
-                },
-            )
-        })
-    };
-    ZnodeAction::iter().filter_map(to_hit).collect()
+    let mut hits = Vec::new();
+    for action in ZnodeAction::iter() {
+        let remaining = remaining_terms(terms, |text| [(text.znode_change.open)(action), "znode"]);
+        if remaining.is_some_and(|terms| terms.is_empty()) {
+            // "Delete" comes before "Delete children".
+            let score = SELECTED_ZNODE + u16::from(action != ZnodeAction::Clear);
+            let hit = SearchHit::Znode {
+                ensemble: ensemble.clone(),
+                path: path.clone(),
+                action: Some(action),
+            };
+            hits.push((score, hit));
+        }
+    }
+    hits
 }
 
 /// Returns the ensembles that match `names`, or all if there are none.
@@ -128,15 +126,17 @@ fn remaining_terms(
 ) -> Option<Vec<String>> {
     let titles = Language::iter().flat_map(|language| title(Messages::for_language(language)));
     let words = titles.collect::<Vec<_>>().join(" ").to_lowercase();
-    // Chinese has no spaces between its words.
-    let is_mentioned = |term: &str| {
-        if term.is_ascii() {
-            words.split(' ').any(|word| word.starts_with(term))
-        } else {
-            words.contains(term)
-        }
-    };
+
     let (mentioned, remaining): (Vec<String>, Vec<String>) =
-        terms.iter().cloned().partition(|term| is_mentioned(term));
+        terms.iter().cloned().partition(|term| is_mentioned(&words, term));
     mentioned.iter().any(|term| term.len() >= MIN_TERM_BYTES).then_some(remaining)
+}
+
+fn is_mentioned(words: &str, term: &str) -> bool {
+    // Chinese has no spaces between its words.
+    if term.is_ascii() {
+        words.split(' ').any(|word| word.starts_with(term))
+    } else {
+        words.contains(term)
+    }
 }
