@@ -125,9 +125,9 @@ impl ClientService {
         name: &EnsembleName,
         write_rates: WriteRates<'_>,
     ) -> Result<Clients> {
-        Ok(Box::pin(self.clients_with_watches(&self.readable(cx, name)?, false, write_rates))
-            .await
-            .0)
+        let readable = self.readable(cx, name)?;
+        let (clients, _) = Box::pin(self.clients_with_watches(&readable, false, write_rates)).await;
+        Ok(clients)
     }
 
     /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of
@@ -147,8 +147,12 @@ impl ClientService {
         {
             Box::pin(self.count_all_watches(cx, name, Timestamp::from_ms(offered_ms))).await?;
         }
-        let counters =
-            async { if is_tenant { None } else { Some(Box::pin(self.read_counters(name)).await) } };
+        let counters = async {
+            if is_tenant {
+                return None;
+            }
+            Some(Box::pin(self.read_counters(name)).await)
+        };
         let ((Clients { sessions, unreachable, max_per_address, at }, watches), counters) = tokio::join!(
             Box::pin(self.clients_with_watches(&readable, is_refresh, write_rates)),
             counters
@@ -165,11 +169,10 @@ impl ClientService {
         let total = LoadFigures::sum(sessions.iter().filter(|session| !session.is_own));
         let (workloads, more_workloads) = workloads::group(sessions, query);
         let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
-        let watches = counters.map_or_else(Watches::default, |counters| Watches {
-            total: counters.watches,
-            can_count,
-            ..watches
-        });
+        let watches = match counters {
+            Some(counters) => Watches { total: counters.watches, can_count, ..watches },
+            None => Watches::default(),
+        };
         Ok(ClientLoad {
             total,
             workloads,

@@ -48,8 +48,10 @@ impl<T: Send + Sync + 'static> FetchCache<T> {
             sleep_until(*began_at + MIN_INTERVAL).await;
         }
         let began_at = Instant::now();
-        let response = fetch(last.as_ref().map(|(_, previous)| previous.clone())).await;
-        last.insert((began_at, Arc::new(response))).1.clone()
+        let previous = last.as_ref().map(|(_, previous)| previous.clone());
+        let response = Arc::new(fetch(previous).await);
+        *last = Some((began_at, response.clone()));
+        response
     }
 
     /// Returns such a response without fetching one, or waiting for one.

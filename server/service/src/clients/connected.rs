@@ -50,17 +50,21 @@ impl ClientService {
         clients.sessions.retain(|session| !session.is_own);
         self.describe_sessions(name, &mut clients.sessions).await;
         let has_others = clients.sessions.iter().any(|session| !session.is_own);
-        (has_others || self.has_all_sessions(name, &clients)).then_some(has_others)
+        if !has_others && !self.has_all_sessions(name, &clients) {
+            return None;
+        }
+        Some(has_others)
     }
 
     /// Returns whether every member either has listed its sessions or is known to have none.
     fn has_all_sessions(&self, name: &EnsembleName, clients: &Clients) -> bool {
         let Ok(status) = self.lookup.status_of(name) else { return false };
-        let is_known =
-            |state: MemberState| !matches!(state, MemberState::Unknown | MemberState::ReadOnly);
+
         let knows_members = status.quorum.serving > 0
             && !status.is_partly_visible()
-            && status.members.iter().all(|member| is_known(member.state));
+            && status.members.iter().all(|member| {
+                !matches!(member.state, MemberState::Unknown | MemberState::ReadOnly)
+            });
         knows_members && clients.unreachable.is_empty()
     }
 }

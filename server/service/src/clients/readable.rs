@@ -28,12 +28,7 @@ impl ClientService {
     pub(super) fn readable(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Readable> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let tenant = self.lookup.status_of(name)?.tenant.clone();
-        let gone = || {
-            Error::new(
-                AppError::EnsembleUnreachable { name: name.clone() },
-                "could not find a tenant's shared ensemble",
-            )
-        };
+
         let mut roots = cx.rights().paths(Verb::ZnodeRead, name);
         if let Some(tenant) = &tenant {
             roots = roots
@@ -41,7 +36,13 @@ impl ClientService {
                 .filter_map(|root| root.rebase(&ZnodePath::root(), &tenant.chroot))
                 .collect();
         }
-        Ok(Readable { host: self.lookup.host_of(name).ok_or_else(gone)?, roots, tenant })
+        let Some(host) = self.lookup.host_of(name) else {
+            return Err(Error::new(
+                AppError::EnsembleUnreachable { name: name.clone() },
+                "could not find a tenant's shared ensemble",
+            ));
+        };
+        Ok(Readable { host, roots, tenant })
     }
 }
 

@@ -23,19 +23,20 @@ pub enum MemberWatches {
 
 /// Returns the watches of each member that has few, by pod.
 pub(super) async fn list_if_few(sources: &[MemberSource]) -> HashMap<String, MemberWatches> {
-    let list = async |source: &MemberSource| {
-        let watches = match source.watch_count().await {
-            Some(0) => MemberWatches::Listed(PathsBySession::default()),
-            Some(count) if count > MAX_UNASKED_WATCHES => MemberWatches::Crowded(count),
-            Some(_) => source
-                .watches(LIST_TIMEOUT)
-                .await
-                .map_or(MemberWatches::Unlisted, MemberWatches::Listed),
+    let lists = join_all(sources.iter().map(list_member)).await;
+    sources.iter().map(|source| source.pod().to_owned()).zip(lists).collect()
+}
+
+async fn list_member(source: &MemberSource) -> MemberWatches {
+    match source.watch_count().await {
+        Some(0) => MemberWatches::Listed(PathsBySession::default()),
+        Some(count) if count > MAX_UNASKED_WATCHES => MemberWatches::Crowded(count),
+        Some(_) => match source.watches(LIST_TIMEOUT).await {
+            Some(paths) => MemberWatches::Listed(paths),
             None => MemberWatches::Unlisted,
-        };
-        (source.pod().to_owned(), watches)
-    };
-    join_all(sources.iter().map(list)).await.into_iter().collect()
+        },
+        None => MemberWatches::Unlisted,
+    }
 }
 
 /// The watches of the members that have many.

@@ -32,7 +32,7 @@ pub fn group(mut sessions: Vec<ClientSession>, query: &LoadQuery) -> (Vec<Worklo
     }
     let mut workloads: Vec<Workload> =
         owners.into_iter().map(|(owner, sessions)| to_workload(owner, sessions)).collect();
-    let is_own = |workload: &Workload| workload.owner == ClientOwner::Menagerie;
+
     workloads.sort_by(|a, b| {
         is_own(a).cmp(&is_own(b)).then_with(|| busiest_first(&a.figures, &b.figures))
     });
@@ -97,11 +97,16 @@ fn to_host(address: String, mut sessions: Vec<ClientSession>) -> ClientHost {
 /// Orders by whole requests per second, so that pings don't shuffle idle clients. Among those, the
 /// one that holds the most comes first.
 fn busiest_first(a: &LoadFigures, b: &LoadFigures) -> Ordering {
-    let key = |figures: &LoadFigures| {
-        let held = figures.watches.unwrap_or_default() + figures.ephemerals.unwrap_or_default();
-        (figures.rate.unwrap_or_default() as u64, held, figures.sessions)
-    };
-    key(b).cmp(&key(a))
+    load_rank(b).cmp(&load_rank(a))
+}
+
+fn load_rank(figures: &LoadFigures) -> impl Ord {
+    let held = figures.watches.unwrap_or_default() + figures.ephemerals.unwrap_or_default();
+    (figures.rate.unwrap_or_default() as u64, held, figures.sessions)
+}
+
+fn is_own(workload: &Workload) -> bool {
+    workload.owner == ClientOwner::Menagerie
 }
 
 #[cfg(test)]

@@ -120,8 +120,7 @@ impl MemberCheckService {
                 .any(|now| now.myid == member.myid && begin.holds_for(now, end.zxid))
         };
         if after.uid != status.uid || !members.iter().all(has_stayed) {
-            return Err(Error::internal("could not compare the members")
-                .with_source("one of them has changed its role"));
+            return Err(comparison_error("one of them has changed its role"));
         }
         if !evidence.difference.is_confirmed
             && let Some(TreeComparison { first_difference: Some(path), .. }) = &results.trees
@@ -181,9 +180,6 @@ impl MemberCheckService {
     /// Polls the members now, so that the baseline includes every write that was acknowledged
     /// before the call.
     async fn poll_baseline(&self, name: &EnsembleName) -> Result<(Arc<EnsembleStatus>, Baseline)> {
-        let failed = |cause: &'static str| {
-            Error::internal("could not compare the members").with_source(cause)
-        };
         let asked_at = Instant::now();
         self.state.poll_requests.request(name);
         loop {
@@ -198,13 +194,14 @@ impl MemberCheckService {
                 break;
             }
             if asked_at.elapsed() > POLL_TIMEOUT {
-                return Err(failed("they don't all respond"));
+                return Err(comparison_error("they don't all respond"));
             }
         }
         let now = self.clock.now();
         self.state.refresh(name, now);
         let status = self.lookup.status_of(name)?;
-        let baseline = Baseline::of(&status, now).ok_or_else(|| failed("there is no leader"))?;
+        let baseline =
+            Baseline::of(&status, now).ok_or_else(|| comparison_error("there is no leader"))?;
         Ok((status, baseline))
     }
 
@@ -222,12 +219,15 @@ impl MemberCheckService {
         });
         tokio::select! {
             trees = &mut trees => {
-                let logs = if trees.as_ref().is_some_and(|trees| trees.is_complete) { None } else { self.read_digests(name, members).await };
-                Results { digests: logs.and_then(|logs| digest::newest_common(&logs, digests_since)), trees }
+                let is_complete = trees.as_ref().is_some_and(|trees| trees.is_complete);
+                let logs = if is_complete { None } else { self.read_digests(name, members).await };
+                let digests = logs.and_then(|logs| digest::newest_common(&logs, digests_since));
+                Results { digests, trees }
             }
             digests = self.await_digests(name, members, trees_since) => {
-                let do_all_agree = digests.as_ref().is_some_and(|digests| digests.iter().all(|digest| *digest == digests[0]));
-                Results { digests, trees: if do_all_agree { None } else { trees.await } }
+                let do_all_agree = digests.as_deref().is_some_and(are_all_equal);
+                let trees = if do_all_agree { None } else { trees.await };
+                Results { digests, trees }
             }
         }
     }
@@ -310,15 +310,14 @@ const fn is_comparable(member: &Member) -> bool {
 
 /// Groups the members that have equal values.
 fn group<T: PartialEq>(members: &[MyId], values: &[T]) -> Vec<Vec<MyId>> {
-    let with = |value: &T| {
-        members.iter().zip(values).filter(|(_, own)| *own == value).map(|(myid, _)| *myid).collect()
-    };
-    values
-        .iter()
-        .enumerate()
-        .filter(|(index, value)| !values[..*index].contains(value))
-        .map(|(_, value)| with(value))
-        .collect()
+    let mut groups = Vec::new();
+    for (index, value) in values.iter().enumerate() {
+        if !values[..index].contains(value) {
+            let equal = members.iter().zip(values).filter(|(_, own)| *own == value);
+            groups.push(equal.map(|(myid, _)| *myid).collect());
+        }
+    }
+    groups
 }
 
 /// Returns whether the digests tell apart all members that the trees do. If not, they are older
@@ -328,6 +327,14 @@ fn covers(digests: &[i64], classes: &[usize]) -> bool {
     pairs().all(|(digest, class)| {
         pairs().all(|(other_digest, other_class)| digest != other_digest || class == other_class)
     })
+}
+
+fn are_all_equal(digests: &[i64]) -> bool {
+    digests.array_windows().all(|[a, b]| a == b)
+}
+
+fn comparison_error(cause: &'static str) -> Error {
+    Error::internal("could not compare the members").with_source(cause)
 }
 
 #[cfg(test)]

@@ -43,17 +43,17 @@ impl EphemeralCheck {
     pub fn is_due(&self, scene: &Scene<'_>) -> bool {
         let count = relevant_count(scene);
         if self.failures > 0 && count > 0 {
-            return scene.has_waited(
-                self.at,
-                if self.failures < MAX_QUICK_RETRIES { MIN_INTERVAL_MS } else { scene.interval_ms },
-            );
+            let is_quick = self.failures < MAX_QUICK_RETRIES;
+            let pause_ms = if is_quick { MIN_INTERVAL_MS } else { scene.interval_ms };
+            return scene.has_waited(self.at, pause_ms);
         }
         let is_reported =
             self.report.as_ref().is_some_and(|report| is_client_finding(report.problem));
-        let has_moved =
-            count.abs_diff(self.count) > self.count / if is_reported { 100 } else { 10 };
-        scene.has_waited(self.at, if has_moved { MIN_INTERVAL_MS } else { scene.interval_ms })
-            && (has_moved || count != self.count || is_reported)
+        let tolerance = if is_reported { self.count / 100 } else { self.count / 10 };
+        if count.abs_diff(self.count) > tolerance {
+            return scene.has_waited(self.at, MIN_INTERVAL_MS);
+        }
+        scene.has_waited(self.at, scene.interval_ms) && (count != self.count || is_reported)
     }
 
     pub async fn run(&mut self, scene: &Scene<'_>) {
@@ -73,8 +73,10 @@ impl EphemeralCheck {
         }
         // The default is assumed only once the members have had several chances to report another
         // limit.
-        let max_buffer =
-            self.max_buffer.or((self.failures >= MAX_QUICK_RETRIES - 1).then_some(PACKET_LIMIT));
+        let max_buffer = match self.max_buffer {
+            None if self.failures >= MAX_QUICK_RETRIES - 1 => Some(PACKET_LIMIT),
+            reported => reported,
+        };
         match (Option::as_ref(&all), max_buffer) {
             (Some(all), Some(max_buffer)) => {
                 self.report = find_largest(scene, all, max_buffer).await;
@@ -94,11 +96,10 @@ fn relevant_count(scene: &Scene<'_>) -> u64 {
         .as_deref()
         .and_then(parse_version)
         .is_some_and(|version| version >= (3, 6, 0));
-    scene
-        .leader_mntr()
-        .and_then(|mntr| mntr.ephemerals)
-        .filter(|count| logs_paths && *count >= MIN_EPHEMERALS)
-        .unwrap_or_default()
+    match scene.leader_mntr().and_then(|mntr| mntr.ephemerals) {
+        Some(count) if logs_paths && count >= MIN_EPHEMERALS => count,
+        _ => 0,
+    }
 }
 
 async fn find_largest(

@@ -91,11 +91,12 @@ impl RefusalCheck {
 
 /// Returns the attempts to connect that all members have counted, unless none counts them.
 fn connects(scene: &Scene<'_>) -> Option<u64> {
-    let count = |member: &Member| {
-        let load = member.mntr.as_ref()?.value.load;
-        Some(load.activity?.connects.saturating_add(load.signals.rejected_connections))
-    };
-    scene.status.members.iter().filter_map(count).reduce(u64::saturating_add)
+    scene.status.members.iter().filter_map(member_connects).reduce(u64::saturating_add)
+}
+
+fn member_connects(member: &Member) -> Option<u64> {
+    let load = member.mntr.as_ref()?.value.load;
+    Some(load.activity?.connects.saturating_add(load.signals.rejected_connections))
 }
 
 /// The refused attempts of one client for one reason.
@@ -109,6 +110,12 @@ struct Attempts {
     line: String,
 }
 
+impl Attempts {
+    fn clue(&self, source: ClueSource, text: String) -> Clue {
+        Clue { myid: self.myid, at: self.last_at, source, text }
+    }
+}
+
 #[derive(Default)]
 struct Tally(HashMap<(Refusal, IpAddr), Attempts>);
 
@@ -116,7 +123,7 @@ impl Tally {
     fn add(&mut self, entry: &LogEntry) {
         let Some(refused) = find_refusal(&entry.text) else { return };
         let at = Timestamp::from_ms(entry.at_ns / 1_000_000);
-        let first = || Attempts {
+        let first = Attempts {
             host: refused.host,
             count: 0,
             first_at: at,
@@ -124,7 +131,7 @@ impl Tally {
             myid: entry.myid,
             line: String::new(),
         };
-        let attempts = self.0.entry((refused.reason, refused.host)).or_insert_with(first);
+        let attempts = self.0.entry((refused.reason, refused.host)).or_insert(first);
         attempts.count = attempts.count.saturating_add(refused.attempts);
         attempts.first_at = attempts.first_at.min(at);
         if at >= attempts.last_at {
@@ -144,9 +151,9 @@ impl Tally {
                 lasting.entry(reason).or_default().push(attempts);
             }
         }
-        lasting.values_mut().for_each(|clients| {
-            clients.sort_by_key(|attempts| (Reverse(attempts.count), attempts.host))
-        });
+        for clients in lasting.values_mut() {
+            clients.sort_by_key(|attempts| (Reverse(attempts.count), attempts.host));
+        }
         lasting
     }
 }
@@ -157,26 +164,15 @@ async fn to_report(
     clients: Vec<Attempts>,
 ) -> Option<(Timestamp, ClientReport)> {
     let worst = clients.first()?;
-    let clue = |attempts: &Attempts, source: ClueSource, text: String| Clue {
-        myid: attempts.myid,
-        at: attempts.last_at,
-        source,
-        text,
-    };
     let mut clues = Vec::new();
     for attempts in clients.iter().take(MAX_CLUES) {
-        clues.push(clue(
-            attempts,
-            ClueSource::Client,
-            scene.describe_host(&attempts.host.to_string()).await,
-        ));
+        let client = scene.describe_host(&attempts.host.to_string()).await;
+        clues.push(attempts.clue(ClueSource::Client, client));
     }
-    clues.push(clue(worst, ClueSource::Log, worst.line.clone()));
+    clues.push(worst.clue(ClueSource::Log, worst.line.clone()));
     let last_at = clients.iter().map(|attempts| attempts.last_at).max()?;
-    Some((
-        last_at,
-        ClientReport { problem: ClientProblem::Refused { reason, attempts: worst.count }, clues },
-    ))
+    let problem = ClientProblem::Refused { reason, attempts: worst.count };
+    Some((last_at, ClientReport { problem, clues }))
 }
 
 #[cfg(test)]

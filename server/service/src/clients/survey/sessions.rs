@@ -131,14 +131,12 @@ impl SessionCheck {
         let pods = find_pods(scene, unsaved.iter().map(host).collect()).await;
         for id in &unsaved {
             if let Some(pod) = pods.get(host(id)) {
-                new.insert(
-                    *id,
-                    KnownClient {
-                        address: Some(host(id).to_owned()),
-                        pod: pod.clone(),
-                        ..KnownClient::default()
-                    },
-                );
+                let client = KnownClient {
+                    address: Some(host(id).to_owned()),
+                    pod: pod.clone(),
+                    ..KnownClient::default()
+                };
+                new.insert(*id, client);
                 self.is_log_wanted = true;
                 if self.has_logged_users {
                     self.empty_log_reads = 0;
@@ -146,10 +144,9 @@ impl SessionCheck {
             }
         }
         self.save(scene, &new).await?;
-        let connected_at = |id: &i64| reading.sessions.get(id)?.since;
         let is_young = |id: &i64| {
-            connected_at(id)
-                .is_some_and(|since| (0..POD_WAIT_MS).contains(&(scene.now.ms() - since.ms())))
+            let since = reading.sessions.get(id).and_then(|session| session.since);
+            since.is_some_and(|since| (0..POD_WAIT_MS).contains(&(scene.now.ms() - since.ms())))
         };
         new.retain(|id, client| client.is_own || client.pod.is_some() || !is_young(id));
         self.saved.extend(new.into_keys());
@@ -185,19 +182,14 @@ impl SessionCheck {
             unlisted.filter_map(|(_, (_, client))| client.address.as_deref()).collect(),
         )
         .await;
-        let with_pod = |(id, (at, client)): (i64, (Timestamp, KnownClient))| {
+        let mut clients = HashMap::new();
+        for (id, (at, client)) in logged {
             let pod =
                 client.address.as_ref().and_then(|address| pods.get(address)).cloned().flatten();
-            (
-                id,
-                KnownClient {
-                    pod: pod
-                        .filter(|pod| pod.created_at.is_some_and(|created_at| created_at <= at)),
-                    ..client
-                },
-            )
-        };
-        self.save(scene, &logged.into_iter().map(with_pod).collect()).await
+            let pod = pod.filter(|pod| pod.created_at.is_some_and(|created_at| created_at <= at));
+            clients.insert(id, KnownClient { pod, ..client });
+        }
+        self.save(scene, &clients).await
     }
 
     async fn save(
@@ -214,15 +206,15 @@ impl SessionCheck {
 /// Returns a number for each serving member that changes when a client connects: its count of
 /// those, or else of its connections.
 fn polls<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (MyId, u64)> + use<'a> {
-    let count = |member: &Member| {
-        let connects = member
-            .mntr
-            .as_ref()
-            .and_then(|mntr| mntr.value.load.activity)
-            .map(|activity| activity.connects);
-        Some((member.myid, connects.or(member.clients().map(u64::from))?))
+    scene.status.members.iter().filter(|member| member.state.is_serving()).filter_map(poll)
+}
+
+fn poll(member: &Member) -> Option<(MyId, u64)> {
+    let count = match member.mntr.as_ref().and_then(|mntr| mntr.value.load.activity) {
+        Some(activity) => activity.connects,
+        None => u64::from(member.clients()?),
     };
-    scene.status.members.iter().filter(|member| member.state.is_serving()).filter_map(count)
+    Some((member.myid, count))
 }
 
 /// Looks up the first of these addresses.

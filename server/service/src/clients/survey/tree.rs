@@ -73,15 +73,10 @@ impl Suspects {
             .cloned()
             .collect();
         let mut stats = session.stats(&paths).await?.into_iter().map(StatResult::ok);
-        let scale = |old: &WideParent, children: u64| WideParent {
-            path: old.path.clone(),
-            children,
-            list_bytes: old.list_bytes * children / old.children.max(1),
-        };
-        let wide =
-            self.wide.iter().zip(stats.by_ref()).filter_map(|(old, stat)| {
-                Some(scale(old, stat?.num_children.unsigned_abs().into()))
-            });
+
+        let wide = self.wide.iter().zip(stats.by_ref()).filter_map(|(old, stat)| {
+            Some(with_children(old, stat?.num_children.unsigned_abs().into()))
+        });
         let wide: Vec<WideParent> =
             wide.filter(|wide| wide.list_bytes > PACKET_LIMIT / 4).collect();
         let counters: Vec<HighCounter> = self
@@ -104,17 +99,20 @@ impl Suspects {
         });
         let counters = self.counters.iter().map(|high| {
             let value = high.highest();
-            (
-                if value == high.sequence {
-                    ClientProblem::SequenceEnds { value }
-                } else {
-                    ClientProblem::VersionEnds { value }
-                },
-                &high.path,
-            )
+            let problem = if value == high.sequence {
+                ClientProblem::SequenceEnds { value }
+            } else {
+                ClientProblem::VersionEnds { value }
+            };
+            (problem, &high.path)
         });
         wide.chain(counters)
     }
+}
+
+fn with_children(old: &WideParent, children: u64) -> WideParent {
+    let list_bytes = old.list_bytes * children / old.children.max(1);
+    WideParent { path: old.path.clone(), children, list_bytes }
 }
 
 /// The leader's figures whose change is a reason to look again.
@@ -188,8 +186,9 @@ impl TreeCheck {
             return has_waited(scene.interval_ms);
         }
         let is_watching = self.has_quotas || !self.suspects.is_empty();
-        let has_news = (current.signals.quota_edits, current.signals.quota_rejections)
-            != (last.signals.quota_edits, last.signals.quota_rejections)
+        let has_quota_news = current.signals.quota_edits != last.signals.quota_edits
+            || current.signals.quota_rejections != last.signals.quota_rejections;
+        let has_news = has_quota_news
             || self.has_new_suspects
             || self.should_measure(scene, current, is_growing);
         match current.writes {
@@ -208,19 +207,15 @@ impl TreeCheck {
         let is_small = current.znodes <= MAX_SMALL_TREE;
         let Some((at, last)) = self.measured else { return is_small };
         let is_same_epoch = current.zxid.epoch() == last.zxid.epoch();
-        let transactions = current.zxid.counter().saturating_sub(if is_same_epoch {
-            last.zxid.counter()
-        } else {
-            0
-        });
+        if is_small && !is_same_epoch {
+            return true;
+        }
+        let counted = if is_same_epoch { last.zxid.counter() } else { 0 };
+        let transactions = current.zxid.counter().saturating_sub(counted);
         let has_grown = current.znodes >= last.znodes + MIN_NEW_ZNODES.max(last.znodes / 10);
         let has_reason = has_grown || is_growing || transactions >= MIN_NEW_TRANSACTIONS;
-        (is_small && !is_same_epoch)
-            || (has_reason
-                && scene.has_waited(
-                    Some(at),
-                    if is_small && has_grown { MINUTE } else { scene.interval_ms },
-                ))
+        let pause_ms = if is_small && has_grown { MINUTE } else { scene.interval_ms };
+        has_reason && scene.has_waited(Some(at), pause_ms)
     }
 
     pub async fn run(&mut self, scene: &Scene<'_>, is_growing: bool) {
@@ -295,20 +290,15 @@ impl TreeCheck {
         let last_rejection = self.rejections.values().filter_map(|(_, at)| *at).max();
         self.rejecting_until =
             last_rejection.map(|at| at.plus_ms(REJECTION_MS)).filter(|until| *until > scene.now);
-        let is_rejecting = |top: &str| {
-            self.rejections
-                .get(top)
-                .and_then(|(_, at)| *at)
-                .is_some_and(|at| at.plus_ms(REJECTION_MS) > scene.now)
-        };
-        self.reports = to_reports(
-            scene,
-            quota_problems(&quotas, is_rejecting)
-                .into_iter()
-                .chain(self.suspects.problems())
-                .collect(),
-        );
+        let mut problems = quota_problems(&quotas, |top| self.is_rejecting(top, scene.now));
+        problems.extend(self.suspects.problems());
+        self.reports = to_reports(scene, problems);
         Ok(())
+    }
+
+    fn is_rejecting(&self, top: &str, now: Timestamp) -> bool {
+        let last_rejection = self.rejections.get(top).and_then(|(_, at)| *at);
+        last_rejection.is_some_and(|at| at.plus_ms(REJECTION_MS) > now)
     }
 
     /// Notes the top-level znodes whose count has risen. Without `has_rejected`, the counts are
@@ -323,10 +313,8 @@ impl TreeCheck {
         for path in mntr.paths.into_iter().filter(|path| path.quota_rejections > 0) {
             let (count, at) = previous.get(&path.name).copied().unwrap_or_default();
             let has_risen = path.quota_rejections > count && (has_rejected || count > 0);
-            self.rejections.insert(
-                path.name,
-                (path.quota_rejections, if has_risen { Some(scene.now) } else { at }),
-            );
+            let risen_at = if has_risen { Some(scene.now) } else { at };
+            self.rejections.insert(path.name, (path.quota_rejections, risen_at));
         }
     }
 }
@@ -337,33 +325,38 @@ fn quota_problems(
     quotas: &[Quota],
     is_rejecting: impl Fn(&str) -> bool,
 ) -> Vec<(ClientProblem, &ZnodePath)> {
-    let is_hard =
-        |kind: &QuotaLimit| matches!(kind, QuotaLimit::HardBytes | QuotaLimit::HardZnodes);
-    let top =
-        |quota: &'_ Quota| quota.path.as_str().split('/').nth(1).unwrap_or_default().to_owned();
-    let used =
-        |quota: &Quota, kind: QuotaLimit| if kind.is_bytes() { quota.bytes } else { quota.znodes };
-    let mut candidates: HashMap<String, usize> = HashMap::new();
-    // A count rejects nothing before it is reached.
-    let can_reject = |quota: &Quota, kind: QuotaLimit, limit: u64| {
-        is_hard(&kind) && (kind.is_bytes() || used(quota, kind) >= Some(limit))
-    };
+    let mut candidates: HashMap<&str, usize> = HashMap::new();
     for quota in quotas {
-        *candidates.entry(top(quota)).or_default() +=
+        *candidates.entry(top_level_name(quota)).or_default() +=
             quota.limits.iter().filter(|(kind, limit)| can_reject(quota, **kind, **limit)).count();
     }
     let mut problems = Vec::new();
     for quota in quotas {
-        let top = top(quota);
+        let top = top_level_name(quota);
         for (&kind, &limit) in &quota.limits {
             let is_rejecting =
-                can_reject(quota, kind, limit) && candidates[&top] == 1 && is_rejecting(&top);
-            problems.extend(used(quota, kind).map(|used| {
-                (ClientProblem::Quota { kind, used, limit, is_rejecting }, &quota.path)
-            }));
+                can_reject(quota, kind, limit) && candidates[top] == 1 && is_rejecting(top);
+            if let Some(used) = usage(quota, kind) {
+                let problem = ClientProblem::Quota { kind, used, limit, is_rejecting };
+                problems.push((problem, &quota.path));
+            }
         }
     }
     problems
+}
+
+fn top_level_name(quota: &Quota) -> &str {
+    quota.path.as_str().split('/').nth(1).unwrap_or_default()
+}
+
+fn usage(quota: &Quota, kind: QuotaLimit) -> Option<u64> {
+    if kind.is_bytes() { quota.bytes } else { quota.znodes }
+}
+
+fn can_reject(quota: &Quota, kind: QuotaLimit, limit: u64) -> bool {
+    let is_hard = matches!(kind, QuotaLimit::HardBytes | QuotaLimit::HardZnodes);
+    // A count rejects nothing before it is reached.
+    is_hard && (kind.is_bytes() || usage(quota, kind) >= Some(limit))
 }
 
 /// Makes one report of each kind, with the figures of the worst znode. Its clues name that first,
@@ -372,12 +365,6 @@ fn to_reports(
     scene: &Scene<'_>,
     mut problems: Vec<(ClientProblem, &ZnodePath)>,
 ) -> Vec<ClientReport> {
-    let severity = |problem: &ClientProblem| {
-        (
-            matches!(problem, ClientProblem::Quota { is_rejecting: true, .. }),
-            problem.measure().map_or(0, |(_, percent)| (percent * 1e3) as u64),
-        )
-    };
     problems.sort_by_key(|(problem, _)| Reverse(severity(problem)));
     let mut reports: Vec<ClientReport> = Vec::new();
     for (problem, path) in problems {
@@ -397,6 +384,13 @@ fn to_reports(
     reports
 }
 
+/// Returns a key that puts rejecting quotas above all else, and then orders by how full a limit is.
+fn severity(problem: &ClientProblem) -> (bool, u64) {
+    let is_rejecting = matches!(problem, ClientProblem::Quota { is_rejecting: true, .. });
+    let fullness = problem.measure().map_or(0, |(_, percent)| (percent * 1e3) as u64);
+    (is_rejecting, fullness)
+}
+
 fn heap_by_branch<'a>(branches: impl Iterator<Item = &'a Branch>) -> Vec<(ZnodePath, u64)> {
     branches
         .map(|branch| (branch.path.clone(), heap::tree_size(branch.bytes, branch.znodes)))
@@ -408,10 +402,14 @@ fn fastest_growing<'a>(
     before: &[(ZnodePath, u64)],
     after: &'a [(ZnodePath, u64)],
 ) -> Option<&'a ZnodePath> {
-    let growth = |(path, size): &'a (ZnodePath, u64)| {
-        Some((path, size.checked_sub(before.iter().find(|(other, _)| other == path)?.1)?))
-    };
-    let grown: Vec<(&ZnodePath, u64)> = after.iter().filter_map(growth).collect();
+    let mut grown = Vec::new();
+    for (path, size) in after {
+        if let Some((_, earlier)) = before.iter().find(|(other, _)| other == path)
+            && let Some(growth) = size.checked_sub(*earlier)
+        {
+            grown.push((path, growth));
+        }
+    }
     let total: u64 =
         grown.iter().filter(|(path, _)| path.depth() == 1).map(|(_, growth)| growth).sum();
     grown

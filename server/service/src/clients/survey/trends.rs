@@ -70,7 +70,8 @@ impl TrendCheck {
         self.trends.record(scene.status, scene.interval_ms, scene.now);
         let is_settled =
             scene.status.members.iter().all(|member| scene.has_waited(member.since, SETTLING_MS));
-        self.jump.update(if is_settled { self.trends.jump(scene.status) } else { None });
+        let jump = if is_settled { self.trends.jump(scene.status) } else { None };
+        self.jump.update(jump);
         self.growth.update(self.trends.growth(scene.status, scene.interval_ms));
     }
 
@@ -135,9 +136,9 @@ async fn find_clues(scene: &Scene<'_>, problem: ClientProblem) -> Vec<Clue> {
                 .collect()
         }
         ClientProblem::Jump { of: LoadKind::NewSessions, .. } => {
-            let is_new = |since| scene.now.plus_ms(-NEW_SESSION_MS) <= since;
+            let new_since = scene.now.plus_ms(-NEW_SESSION_MS);
             sessions
-                .filter(|(_, session)| session.since.is_some_and(is_new))
+                .filter(|(_, session)| session.since.is_some_and(|since| new_since <= since))
                 .map(|(id, _)| (*id, 1.0))
                 .collect()
         }
@@ -180,10 +181,17 @@ fn busiest_path(scene: &Scene<'_>, paths: &[PathLoad], kind: LoadKind) -> Option
 /// Names the workload, or else the address, that has more than half of the shares, by its busiest
 /// pod.
 async fn main_client(scene: &Scene<'_>, reading: &Reading, shares: &[(i64, f64)]) -> Option<Clue> {
-    let is_own = |id: i64| scene.service.sessions.is_own_session(scene.name(), id);
-    if majority([true, false].into_iter().map(|own| {
-        (own, shares.iter().filter(|(id, _)| is_own(*id) == own).map(|(_, share)| share).sum())
-    }))? {
+    let mut own_share = 0.0;
+    let mut other_share = 0.0;
+    for (id, share) in shares {
+        if scene.service.sessions.is_own_session(scene.name(), *id) {
+            own_share += share;
+        } else {
+            other_share += share;
+        }
+    }
+    let is_mostly_own = majority([(true, own_share), (false, other_share)].into_iter())?;
+    if is_mostly_own {
         return Some(scene.clue(ClueSource::Client, "Menagerie".to_owned()));
     }
     let mut hosts: HashMap<&str, f64> = HashMap::new();
@@ -202,19 +210,22 @@ async fn main_client(scene: &Scene<'_>, reading: &Reading, shares: &[(i64, f64)]
         .find(&scene.name().cluster)?
         .pods_at(hosts.iter().map(|(host, _)| (*host).to_owned()).collect())
         .await;
-    let owner = |index: usize| {
-        pods[index].as_ref().and_then(|pod| Some((&pod.namespace, pod.workload.as_ref()?)))
-    };
-    let share_of_owner = |index: usize| -> f64 {
-        (0..hosts.len())
-            .filter(|other| {
-                *other == index || (owner(index).is_some() && owner(*other) == owner(index))
-            })
-            .map(|other| hosts[other].1)
-            .sum()
-    };
-    let main = (0..hosts.len()).find(|index| share_of_owner(*index) * 2.0 > total)?;
-    Some(scene.clue(ClueSource::Client, scene.describe_host(hosts[main].0).await))
+    let owners: Vec<_> = pods
+        .iter()
+        .map(|pod| pod.as_ref().and_then(|pod| Some((&pod.namespace, pod.workload.as_ref()?))))
+        .collect();
+    for (&(host, share), owner) in hosts.iter().zip(&owners) {
+        let share_of_owner: f64 = if owner.is_some() {
+            let same_owner = hosts.iter().zip(&owners).filter(|(_, other)| *other == owner);
+            same_owner.map(|((_, share), _)| share).sum()
+        } else {
+            share
+        };
+        if share_of_owner * 2.0 > total {
+            return Some(scene.clue(ClueSource::Client, scene.describe_host(host).await));
+        }
+    }
+    None
 }
 
 fn majority<T>(shares: impl Iterator<Item = (T, f64)> + Clone) -> Option<T> {
