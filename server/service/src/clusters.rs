@@ -165,10 +165,8 @@ impl ConnectionService {
             .ok_or_else(|| invalid(Field::BearerToken, FieldError::NoEncryptionKey))?;
         let stored_token =
             before.and_then(|before| self.decrypt_cluster_token(before, &connection));
-        let token = match added::normalize_token(token.expose_secret())
-            .map_err(refusal)?
-            .or_else(|| stored_token.clone())
-        {
+        let entered_token = added::normalize_token(token.expose_secret()).map_err(refusal)?;
+        let token = match entered_token.or_else(|| stored_token.clone()) {
             Some(token) => token,
             None if before.is_some() => return Err(refusal(ConnectionError::TokenNeededAgain)),
             None => return Err(invalid(Field::BearerToken, FieldError::Missing)),
@@ -259,22 +257,20 @@ fn parse_place(parameter: &str, text: Option<&str>) -> Result<Option<added::Boun
 /// Returns the input that a rejected form may carry in its URL. It leaves out what may be a secret
 /// in the wrong field.
 pub fn echoed_input(input: &ClusterConnection) -> ClusterConnection {
-    let plain = |text: &str| {
-        if text.len() <= 200 && !text.contains(['@', '?', '#']) {
-            text.to_owned()
-        } else {
-            String::new()
-        }
-    };
     let authority = added::normalize_authority(&input.certificate_authority)
         .ok()
         .filter(|pem| pem.len() <= MAX_ECHOED_LEN);
     ClusterConnection {
-        name: plain(&input.name),
-        server: plain(&input.server),
+        name: echoed_text(&input.name),
+        server: echoed_text(&input.server),
         certificate_authority: authority.unwrap_or_default(),
-        namespace: plain(&input.namespace),
+        namespace: echoed_text(&input.namespace),
     }
+}
+
+fn echoed_text(text: &str) -> String {
+    let is_plain = text.len() <= 200 && !text.contains(['@', '?', '#']);
+    if is_plain { text.to_owned() } else { String::new() }
 }
 
 fn authorize(cx: &RequestContext) -> Result<()> {
@@ -282,22 +278,23 @@ fn authorize(cx: &RequestContext) -> Result<()> {
 }
 
 fn validate(input: &ClusterConnection) -> Result<ClusterConnection> {
-    let label = |field, text: &str| match check_label(text, MAX_LABEL_LEN) {
-        Ok(()) => Ok(text.to_owned()),
-        Err(error) => Err(invalid(field, FieldError::Label(error))),
-    };
     let namespace = input.namespace.trim();
     Ok(ClusterConnection {
-        name: label(Field::Name, input.name.trim())?,
+        name: parse_label(Field::Name, input.name.trim())?,
         server: added::normalize_server(&input.server).map_err(refusal)?,
         certificate_authority: added::normalize_authority(&input.certificate_authority)
             .map_err(refusal)?,
         namespace: if namespace.is_empty() {
             String::new()
         } else {
-            label(Field::Namespace, namespace)?
+            parse_label(Field::Namespace, namespace)?
         },
     })
+}
+
+fn parse_label(field: Field, text: &str) -> Result<String> {
+    check_label(text, MAX_LABEL_LEN).map_err(|error| invalid(field, FieldError::Label(error)))?;
+    Ok(text.to_owned())
 }
 
 /// Reports an error at the field that can correct it.

@@ -56,14 +56,13 @@ impl Lookup {
         name: &EnsembleName,
     ) -> Result<(Arc<EnsembleStatus>, Arc<ObservedEnsemble>)> {
         let status = self.status_of(name)?;
-        let observed = self.state.observed(name);
-        let not_found = || {
-            Error::new(
+        let Some(observed) = self.state.observed(name) else {
+            return Err(Error::new(
                 AppError::NoEnsemble { name: name.clone() },
                 format!("could not find the objects of ensemble `{name}`"),
-            )
+            ));
         };
-        Ok((status, observed.ok_or_else(not_found)?))
+        Ok((status, observed))
     }
 
     /// Returns whether this replica follows the ensembles that have this cluster in their name.
@@ -105,13 +104,10 @@ impl Lookup {
     /// Returns a cluster, or an error if it is no longer configured or only stands in for one.
     pub(crate) fn cluster(&self, name: &str) -> Result<Arc<Cluster>> {
         require_kubernetes(name)?;
-        let not_found = || {
-            Error::new(
-                AppError::ClusterUnreachable { cluster: name.to_owned() },
-                format!("could not find cluster `{name}`"),
-            )
-        };
-        self.clusters.find(name).ok_or_else(not_found)
+        self.clusters.find(name).ok_or_else(|| {
+            let kind = AppError::ClusterUnreachable { cluster: name.to_owned() };
+            Error::new(kind, format!("could not find cluster `{name}`"))
+        })
     }
 
     /// Returns the ensemble's open operation, from the cache.
@@ -133,20 +129,17 @@ impl Lookup {
         members: &[Member],
     ) -> Vec<(PodPort, Option<u16>)> {
         let Some(observed) = self.state.observed(name) else { return Vec::new() };
-        let serving = members.iter().filter(|member| member.state.is_serving());
-        let target = |member: &Member| {
-            let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
-            (
-                PodPort {
-                    namespace: name.namespace.clone(),
-                    pod: member.pod.clone(),
-                    ip,
-                    port: observed.client_port_of(&member.pod),
-                },
-                observed.admin_port,
-            )
-        };
-        serving.map(target).collect()
+        let mut ports = Vec::new();
+        for member in members.iter().filter(|member| member.state.is_serving()) {
+            let client_port = PodPort {
+                namespace: name.namespace.clone(),
+                pod: member.pod.clone(),
+                ip: member.facts.as_ref().and_then(|facts| facts.ip.clone()),
+                port: observed.client_port_of(&member.pod),
+            };
+            ports.push((client_port, observed.admin_port));
+        }
+        ports
     }
 
     /// Returns whether the fleet has this cluster's tenants yet.

@@ -273,13 +273,13 @@ impl Accounts {
         let intent = sign_in_intent(visitor, &name, self.clock.now());
         let intent = AuditIntent { action: AuditAction::AddAccount, ..intent }
             .with_change(None, Some(after));
-        match self.store.redeem_setup_link(&secret::sha256(secret), &hash, &intent).await? {
-            true => self.refresh().await,
-            false => Err(Error::new(
+        if !self.store.redeem_setup_link(&secret::sha256(secret), &hash, &intent).await? {
+            return Err(Error::new(
                 AppError::TokenRefused,
                 "could not create the first administrator: link expired or account exists",
-            )),
+            ));
         }
+        self.refresh().await
     }
 
     /// Creates a one-time secret that signs in as the first administrator, in single-user mode.
@@ -297,12 +297,7 @@ impl Accounts {
     pub async fn sign_in_with_secret(&self, visitor: &Visitor, secret: &str) -> Result<User> {
         let is_valid =
             self.sign_in_secret.lock().take_if(|hash| *hash == secret::sha256(secret)).is_some();
-        let refused = || {
-            Error::new(
-                AppError::TokenRefused,
-                "could not sign in: the link is invalid or has been used",
-            )
-        };
+
         let first = self
             .cache
             .borrow()
@@ -310,10 +305,12 @@ impl Accounts {
             .iter()
             .min_by_key(|(id, _)| **id)
             .map(|(id, account)| (*id, account.name.clone()));
-        if !is_valid {
-            return Err(refused());
-        }
-        let (account, name) = first.ok_or_else(refused)?;
+        let (true, Some((account, name))) = (is_valid, first) else {
+            return Err(Error::new(
+                AppError::TokenRefused,
+                "could not sign in: the link is invalid or has been used",
+            ));
+        };
         let now = self.clock.now();
         self.store
             .record_audit(&sign_in_intent(visitor, &name, now), &AuditOutcome::done(now))

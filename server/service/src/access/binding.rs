@@ -77,9 +77,11 @@ impl AccessService {
     /// Removes a binding and returns the account that had it.
     pub async fn unbind_role(&self, cx: &RequestContext, id: &BindingId) -> Result<AccountId> {
         cx.authorize_somewhere(Verb::Admin)?;
-        let not_found = || Error::new(AppError::NoSuchGrant, "could not find a role binding");
+
         let id = validate::id(&id.0, AppError::NoSuchGrant)?;
-        let (account, binding) = self.store.find_binding(id).await?.ok_or_else(not_found)?;
+        let Some((account, binding)) = self.store.find_binding(id).await? else {
+            return Err(Error::new(AppError::NoSuchGrant, "could not find a role binding"));
+        };
         cx.authorize_within(Verb::Admin, &binding.scope)?;
         let account = AccountId(account.to_string());
         let (_, name) = self.resolve_account(&account).await?;

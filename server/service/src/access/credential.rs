@@ -72,8 +72,10 @@ impl Credentials {
             .cipher
             .as_ref()?
             .decrypt::<(Scope, String, String)>(encrypted.password.as_deref()?)?;
-        (scope == encrypted.credential.scope && user == encrypted.credential.user)
-            .then(|| password.into())
+        if scope != encrypted.credential.scope || user != encrypted.credential.user {
+            return None;
+        }
+        Some(password.into())
     }
 }
 
@@ -104,15 +106,16 @@ impl AccessService {
         let managed = cached
             .iter()
             .filter(|encrypted| rights.may_within(Verb::Admin, &encrypted.credential.scope));
-        let row = |encrypted: &EncryptedCredential| {
-            let names =
-                self.ensembles_in(&encrypted.credential.scope).into_iter().map(|(name, _)| name);
-            CredentialRow {
-                credential: encrypted.credential.clone(),
-                unconfirmed: names.filter(|name| !self.is_confirmed(encrypted, name)).collect(),
-            }
-        };
-        Ok(managed.map(row).collect())
+        Ok(managed.map(|encrypted| self.credential_row(encrypted)).collect())
+    }
+
+    fn credential_row(&self, encrypted: &EncryptedCredential) -> CredentialRow {
+        let names =
+            self.ensembles_in(&encrypted.credential.scope).into_iter().map(|(name, _)| name);
+        CredentialRow {
+            credential: encrypted.credential.clone(),
+            unconfirmed: names.filter(|name| !self.is_confirmed(encrypted, name)).collect(),
+        }
     }
 
     /// Returns the credentials that may be sent to the ensemble that has this name now, the
@@ -215,18 +218,9 @@ impl AccessService {
             .with_change(None, Some(audit_json(&credential)));
         let confirmed_uids =
             self.ensembles_in(&credential.scope).into_iter().map(|(_, uid)| uid).collect();
-        self.store
-            .add_credential(
-                id,
-                &EncryptedCredential {
-                    credential,
-                    password,
-                    confirmed_uids,
-                    confirmed_before: None,
-                },
-                &intent,
-            )
-            .await?;
+        let encrypted =
+            EncryptedCredential { credential, password, confirmed_uids, confirmed_before: None };
+        self.store.add_credential(id, &encrypted, &intent).await?;
         self.refresh_credentials().await?;
         Ok(CredentialId(id.to_string()))
     }

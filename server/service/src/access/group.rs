@@ -86,15 +86,10 @@ impl AccessService {
             return Ok(());
         }
         let action = if is_enabled { AuditAction::BindRole } else { AuditAction::UnbindRole };
-        let audit_json = |is_enabled| Some(audit_json(&rule.group, &rule.binding, is_enabled));
-        self.change_access(
-            cx,
-            action,
-            &AccessChange::SetRuleEnabled { id, is_enabled },
-            audit_json(rule.enforced),
-            audit_json(is_enabled),
-        )
-        .await
+        let before = audit_json(&rule.group, &rule.binding, rule.enforced);
+        let after = audit_json(&rule.group, &rule.binding, is_enabled);
+        let change = AccessChange::SetRuleEnabled { id, is_enabled };
+        self.change_access(cx, action, &change, Some(before), Some(after)).await
     }
 
     pub async fn remove_group_rule(&self, cx: &RequestContext, id: &GroupRuleId) -> Result<()> {

@@ -55,10 +55,12 @@ impl AccessService {
         let id = validate::id(&account.0, AppError::NoAccount)?;
         self.authorize_session_access(cx, id)?;
         let (_, name) = self.resolve_account(account).await?;
-        let not_found =
-            || Error::new(AppError::NoSuchGrant, "could not read the key of a web session");
-        let key =
-            hex::decode(key).ok().and_then(|bytes| bytes.try_into().ok()).ok_or_else(not_found)?;
+        let Some(key) = hex::decode(key).ok().and_then(|bytes| bytes.try_into().ok()) else {
+            return Err(Error::new(
+                AppError::NoSuchGrant,
+                "could not read the key of a web session",
+            ));
+        };
         let change = AccessChange::EndSession { account: id, key };
         self.change_access(
             cx,

@@ -39,10 +39,10 @@ impl AccessService {
             }
             _ => Vec::new(),
         };
-        let restrict = |row| with_visible_bindings(row, &rights);
+
         Ok(UsersPage {
-            rows: rows.into_iter().map(restrict).collect(),
-            opened: opened.map(restrict),
+            rows: rows.into_iter().map(|row| with_visible_bindings(row, &rights)).collect(),
+            opened: opened.map(|row| with_visible_bindings(row, &rights)),
             sessions,
             matched,
             page,
@@ -175,9 +175,10 @@ impl AccessService {
         if is_disabled == disabled {
             return Ok(());
         }
-        let (action, change) = match disabled {
-            true => (AuditAction::DisableAccount, AccessChange::Disable { account }),
-            false => (AuditAction::EnableAccount, AccessChange::Enable { account }),
+        let (action, change) = if disabled {
+            (AuditAction::DisableAccount, AccessChange::Disable { account })
+        } else {
+            (AuditAction::EnableAccount, AccessChange::Enable { account })
         };
         self.change_access(cx, action, &change, None, Some(json!({ "account": name }))).await
     }
@@ -197,6 +198,8 @@ fn no_account(id: Uuid) -> Error {
 /// Drops the bindings outside the scopes that the caller administers.
 fn with_visible_bindings(mut row: AccountRow, rights: &Rights) -> AccountRow {
     row.bindings.retain(|binding| rights.may_within(Verb::Admin, &binding.binding.scope));
-    row.bindings.iter_mut().for_each(|binding| binding.removable = binding.group.is_none());
+    for binding in &mut row.bindings {
+        binding.removable = binding.group.is_none();
+    }
     row
 }

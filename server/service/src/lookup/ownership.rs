@@ -55,9 +55,11 @@ impl Lookup {
         uid: Option<&Uid>,
         at: Timestamp,
     ) -> bool {
-        self.state.observed(name).is_some_and(|observed| {
-            uid.map_or_else(|| at >= self.lifetime_start(name), |uid| uid == &observed.uid)
-        })
+        let Some(observed) = self.state.observed(name) else { return false };
+        match uid {
+            Some(uid) => *uid == observed.uid,
+            None => at >= self.lifetime_start(name),
+        }
     }
 
     /// Returns whether a row scoped to one ensemble was written before the current ensemble of that

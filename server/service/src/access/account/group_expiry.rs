@@ -16,10 +16,9 @@ impl Accounts {
     /// missed renewal. `None` without OIDC.
     pub(super) fn groups_valid_ms(&self) -> Option<i64> {
         let config = self.oidc()?.config();
-        Some(
-            (i64::from(config.groups_valid_hours) * HOUR)
-                .max(2 * i64::from(config.renew_s) * 1_000),
-        )
+        let configured_ms = i64::from(config.groups_valid_hours) * HOUR;
+        let renewal_ms = i64::from(config.renew_s) * 1_000;
+        Some(configured_ms.max(2 * renewal_ms))
     }
 
     /// Lists the tokens of one account or of all, each with the time at which it loses roles from

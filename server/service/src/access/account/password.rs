@@ -76,11 +76,10 @@ impl Passwords {
 }
 
 fn hash_blocking(password: &SecretString) -> Result<String> {
-    let map_error = |error: argon2::password_hash::Error| {
-        Error::internal("could not hash a password").with_source(error.to_string())
-    };
     let hash =
-        Argon2::default().hash_password(password.expose_secret().as_bytes()).map_err(map_error)?;
+        Argon2::default().hash_password(password.expose_secret().as_bytes()).map_err(|error| {
+            Error::internal("could not hash a password").with_source(error.to_string())
+        })?;
     Ok(hash.to_string())
 }
 
