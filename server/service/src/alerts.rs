@@ -90,8 +90,8 @@ impl AlertService {
         self.cache.thresholds.send_replace(Arc::new(thresholds));
         let mut alerts = self.store.unsettled_alerts().await?;
         alerts.retain(|alert| {
-            self.config.alerts.enabled
-                && alert.scope.parts()[0].is_none_or(|cluster| self.lookup.watches(cluster))
+            let [cluster, ..] = alert.scope.parts();
+            self.config.alerts.enabled && cluster.is_none_or(|cluster| self.lookup.watches(cluster))
         });
         let alerts = Arc::new(alerts);
         self.cache.alerts.send_replace(alerts.clone());
@@ -103,15 +103,15 @@ impl AlertService {
     pub fn list_alerts(&self, cx: &RequestContext, scope: &str) -> Vec<AlertRow> {
         let rights = cx.rights();
         let now = self.clock.now();
-        let row = |alert: Alert| AlertRow {
-            muted_until: self.cache.muted_until(&alert, now),
-            can_change: rights.may_within(Verb::Configure, &alert.scope),
-            remedies: Vec::new(),
-            alert,
-        };
         let alerts = self.cache.alerts.borrow().clone();
-        let mut rows: Vec<AlertRow> =
-            firing(&alerts, &visible_scopes(cx, scope)).cloned().map(row).collect();
+        let mut rows: Vec<AlertRow> = firing(&alerts, &visible_scopes(cx, scope))
+            .map(|alert| AlertRow {
+                alert: alert.clone(),
+                muted_until: self.cache.muted_until(alert, now),
+                can_change: rights.may_within(Verb::Configure, &alert.scope),
+                remedies: Vec::new(),
+            })
+            .collect();
         rows.sort_by_key(|row| {
             (
                 row.muted_until.is_some(),

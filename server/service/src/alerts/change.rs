@@ -55,13 +55,12 @@ impl AlertService {
     /// Mutes alerts and returns the mute's ID.
     pub async fn mute_alerts(&self, cx: &RequestContext, form: &MuteForm) -> Result<String> {
         let scope = parse_configurable_scope(cx, &form.scope)?;
-        let rule = Some(form.rule.trim())
-            .filter(|rule| !rule.is_empty())
-            .map(|rule| parse_rule(rule, &scope))
-            .transpose()?;
-        let until = self.clock.now().plus_ms(
-            i64::from(validate::number(Field::Hours, MUTE_HOURS_RANGE, &form.hours)?) * HOUR,
-        );
+        let rule = match form.rule.trim() {
+            "" => None,
+            rule => Some(parse_rule(rule, &scope)?),
+        };
+        let hours = validate::number(Field::Hours, MUTE_HOURS_RANGE, &form.hours)?;
+        let until = self.clock.now().plus_ms(i64::from(hours) * HOUR);
         let mute = Mute {
             id: Uuid::now_v7().to_string(),
             scope,
@@ -124,7 +123,9 @@ impl AlertService {
         change: AlertChange<'_>,
         intent: &AuditIntent,
     ) -> Result<()> {
-        self.store.change_alerts(change, intent).await?.then_some(()).ok_or_else(not_found)?;
+        if !self.store.change_alerts(change, intent).await? {
+            return Err(not_found());
+        }
         // The change is committed. If this refresh fails, the background task catches up shortly.
         drop(self.refresh_alerts().await);
         Ok(())
@@ -149,7 +150,8 @@ pub(crate) fn parse_configurable_scope(cx: &RequestContext, input: &str) -> Resu
     if scope.path().is_some() {
         return Err(invalid(Field::Scope, FieldError::PathNotAllowed));
     }
-    cx.authorize_within(Verb::Configure, &scope).map(|()| scope)
+    cx.authorize_within(Verb::Configure, &scope)?;
+    Ok(scope)
 }
 
 /// Parses a rule and checks that it can fire within the scope.
@@ -166,9 +168,11 @@ pub(super) fn parse_rule(input: &str, scope: &Scope) -> Result<Rule> {
 }
 
 pub(super) fn audit_json(scope: &Scope, rule: Option<Rule>) -> Value {
-    json!({
-        "alerts": rule.map_or_else(|| scope.to_string(), |rule| format!("{scope} {}", rule.key())),
-    })
+    let alerts = match rule {
+        Some(rule) => format!("{scope} {}", rule.key()),
+        None => scope.to_string(),
+    };
+    json!({ "alerts": alerts })
 }
 
 pub(crate) fn not_found() -> Error {

@@ -44,10 +44,10 @@ impl AlertService {
         let status = name.and_then(|name| self.lookup.status_of(name).ok());
         let observed = name.and_then(|name| self.state.observed(name));
         let labels = observed.map(|observed| observed.labels.clone()).unwrap_or_default();
-        let has_source = selected.parts()[0]
-            .map_or(!self.config.prometheus.is_empty(), |cluster| {
-                self.config.prometheus_for(cluster).is_some()
-            });
+        let has_source = match selected.parts() {
+            [Some(cluster), ..] => self.config.prometheus_for(cluster).is_some(),
+            [None, ..] => !self.config.prometheus.is_empty(),
+        };
         let alerts = self.cache.alerts.borrow().clone();
         let overrides = self.cache.thresholds.borrow().clone();
         let firing: Vec<Rule> = super::firing(&alerts, &scopes).map(|alert| alert.rule).collect();
@@ -55,7 +55,8 @@ impl AlertService {
             rule,
             effective: rule.effective_settings(&overrides, &selected, &labels),
             value: rule.gauge().and_then(|gauge| {
-                Some(gauge.round(gauge.worst(&status.as_ref()?.members, now)?.1))
+                let (_, worst) = gauge.worst(&status.as_ref()?.members, now)?;
+                Some(gauge.round(worst))
             }),
             is_source_missing: !has_source
                 && rule.gauge().is_some_and(|gauge| gauge.needs_prometheus()),
@@ -88,19 +89,13 @@ impl AlertService {
         let rule = parse_rule(&form.rule, &scope)?;
         let labels: Selector =
             form.labels.parse().map_err(|_| invalid(Field::Labels, FieldError::NotASelector))?;
-        let number = |field, bounds, input: &str| {
-            (!input.trim().is_empty())
-                .then(|| validate::number(field, bounds, input).map(u32::from))
-                .transpose()
-        };
-        let limit = number(Field::Limit, 0..=u16::MAX, &form.limit)?;
-        let for_s = number(Field::Seconds, FOR_SECONDS_RANGE, &form.seconds)?;
-        match (limit, rule.limit()) {
-            (Some(_), None) => return Err(invalid(Field::Limit, FieldError::NoLimit)),
-            _ if !labels.is_empty() && !rule.is_ensemble_rule() => {
-                return Err(invalid(Field::Labels, FieldError::ScopeTooNarrow));
-            }
-            _ => {}
+        let limit = parse_optional_number(Field::Limit, 0..=u16::MAX, &form.limit)?;
+        let for_s = parse_optional_number(Field::Seconds, FOR_SECONDS_RANGE, &form.seconds)?;
+        if limit.is_some() && rule.limit().is_none() {
+            return Err(invalid(Field::Limit, FieldError::NoLimit));
+        }
+        if !labels.is_empty() && !rule.is_ensemble_rule() {
+            return Err(invalid(Field::Labels, FieldError::ScopeTooNarrow));
         }
         let settings = RuleSettings {
             limit: limit.or(rule.limit()),
@@ -118,9 +113,8 @@ impl AlertService {
         let intent = self
             .alert_intent(cx, AuditAction::SetThreshold, &threshold.scope)
             .with_change(None, Some(threshold_json(&threshold)));
-        self.change_alerts(AlertChange::SetThreshold(&threshold), &intent)
-            .await
-            .map(|()| threshold.id)
+        self.change_alerts(AlertChange::SetThreshold(&threshold), &intent).await?;
+        Ok(threshold.id)
     }
 
     pub async fn remove_threshold(&self, cx: &RequestContext, id: &str) -> Result<()> {
@@ -144,4 +138,15 @@ fn threshold_json(threshold: &Threshold) -> Value {
     value["labels"] = json!(threshold.labels);
     value["threshold"] = json!(threshold.settings);
     value
+}
+
+fn parse_optional_number(
+    field: Field,
+    bounds: RangeInclusive<u16>,
+    input: &str,
+) -> Result<Option<u32>> {
+    if input.trim().is_empty() {
+        return Ok(None);
+    }
+    Ok(Some(validate::number(field, bounds, input)?.into()))
 }

@@ -80,9 +80,7 @@ impl ReceiverCache {
                     .as_ref()
                     .and_then(|cipher| ReceiverSecrets::decrypt(cipher, &stored))
                     .unwrap_or_default();
-                let non_empty = |secret: SecretString| {
-                    Some(secret).filter(|secret| !secret.expose_secret().is_empty())
-                };
+
                 ReceiverConfig {
                     url: non_empty(secrets.url),
                     secret: non_empty(secrets.secret),
@@ -130,12 +128,12 @@ impl ReceiverEntry {
         let hosts = self.config.allowed_hosts.as_ref()?;
         let Some(url) = &self.config.url else { return Some(DeliveryError::Misconfigured) };
         match self.config.kind {
-            ReceiverKind::Email => {
-                self.config.to.is_empty().then_some(DeliveryError::Misconfigured)
+            ReceiverKind::Email if self.config.to.is_empty() => Some(DeliveryError::Misconfigured),
+            ReceiverKind::Email => None,
+            _ if check_url(hosts, url.expose_secret()).is_err() => {
+                Some(DeliveryError::HostNotAllowed)
             }
-            _ => check_url(hosts, url.expose_secret())
-                .is_err()
-                .then_some(DeliveryError::HostNotAllowed),
+            _ => None,
         }
     }
 }
@@ -165,4 +163,8 @@ impl AlertService {
         self.receivers.current.send_replace(receivers.clone());
         Ok(receivers)
     }
+}
+
+fn non_empty(secret: SecretString) -> Option<SecretString> {
+    if secret.expose_secret().is_empty() { None } else { Some(secret) }
 }
