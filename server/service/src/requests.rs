@@ -98,10 +98,12 @@ impl RequestService {
         query: &RequestQuery,
     ) -> Result<RequestsPage> {
         let inbox = self.inbox_count(cx).await?;
-        let default_view = match inbox {
-            _ if !query.state.is_empty() => RequestView::All,
-            0 => RequestView::Open,
-            _ => RequestView::Inbox,
+        let default_view = if !query.state.is_empty() {
+            RequestView::All
+        } else if inbox == 0 {
+            RequestView::Open
+        } else {
+            RequestView::Inbox
         };
         let view = parse_view(query)?.unwrap_or(default_view);
         let RequestList { rows, next } = self.select_requests(cx, view, query, PAGE_SIZE).await?;
@@ -272,8 +274,8 @@ fn view_filter(cx: &RequestContext, view: RequestView, within: &Scope) -> Reques
         RequestView::Mine | RequestView::All => RequestState::iter().collect(),
     };
     let except_requester = (view == RequestView::Inbox).then(|| cx.account());
-    let bulk_scopes =
-        rights.scopes(if view == RequestView::Inbox { Verb::Approve } else { Verb::View });
+    let bulk_verb = if view == RequestView::Inbox { Verb::Approve } else { Verb::View };
+    let bulk_scopes = rights.scopes(bulk_verb);
     RequestFilter {
         audiences: narrow(audiences, std::slice::from_ref(within)),
         bulk_scopes,

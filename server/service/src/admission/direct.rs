@@ -109,14 +109,8 @@ impl AdmissionService {
         } else {
             0
         };
-        self.policies
-            .policy_timing(
-                name,
-                &ProposedChange::from_effect(&change.effect).actions,
-                estimate_s,
-                at,
-            )
-            .await
+        let proposed = ProposedChange::from_effect(&change.effect);
+        self.policies.policy_timing(name, &proposed.actions, estimate_s, at).await
     }
 
     /// Decides on writes that need these verbs.
@@ -167,10 +161,9 @@ impl AdmissionService {
         match self.object_decision(name, action).await? {
             Some(decision) if action == ObjectAction::Hide && decision.blocker().is_none() => {
                 let timing = decision.timing();
-                Ok(Some(PolicyDecision::new(
-                    [decision.checks, self.hiding_refusals(cx, name).await?].concat(),
-                    timing,
-                )))
+                let mut checks = decision.checks;
+                checks.extend(self.hiding_refusals(cx, name).await?);
+                Ok(Some(PolicyDecision::new(checks, timing)))
             }
             decision => Ok(decision),
         }

@@ -43,14 +43,8 @@ impl RequestService {
         let (mut others, next) =
             first_page(changes.collect(), requests.next.map(|id| id.0), PAGE_SIZE);
 
-        let inbox = self
-            .select_requests(
-                cx,
-                RequestView::Inbox,
-                &RequestQuery { before: String::new(), ..request_query },
-                PAGE_SIZE,
-            )
-            .await?;
+        let inbox_query = RequestQuery { before: String::new(), ..request_query };
+        let inbox = self.select_requests(cx, RequestView::Inbox, &inbox_query, PAGE_SIZE).await?;
         let mut waiting: Vec<_> =
             inbox.rows.into_iter().map(|request| Change::Request(request.into())).collect();
         waiting.extend(self.paused_changes(&cx.rights(), ensemble));

@@ -99,11 +99,10 @@ impl RequestService {
                     Err(error) => Preview::Unavailable(to_cause(error)),
                 })
             }
-            (Ok(_), Subject::Bulk(bulk)) => Some(
-                self.review_bulk(stored, bulk)
-                    .await
-                    .map_or_else(Preview::Unavailable, |plan| Preview::Bulk(Box::new(plan))),
-            ),
+            (Ok(_), Subject::Bulk(bulk)) => match self.review_bulk(stored, bulk).await {
+                Ok(plan) => Some(Preview::Bulk(Box::new(plan))),
+                Err(cause) => Some(Preview::Unavailable(cause)),
+            },
             (Ok(review), _) => review.plan.map(|plan| Preview::Plan(Box::new(plan))),
         }
     }
@@ -119,7 +118,12 @@ impl RequestService {
                 .await
                 .map_err(to_cause)?;
         }
-        review.plan.as_ref().and_then(|plan| Cause::from_guards(&plan.guards)).map_or(Ok(()), Err)
+        if let Some(plan) = &review.plan
+            && let Some(cause) = Cause::from_guards(&plan.guards)
+        {
+            return Err(cause);
+        }
+        Ok(())
     }
 
     /// Settings and pod fields go through their forms, so that they are compared with the current

@@ -34,12 +34,7 @@ impl RequestService {
         if !may_request_role(&cx.rights(), &binding.scope) {
             return Err(invalid(Field::Scope, FieldError::NotGranted));
         }
-        self.admission
-            .file_role_request(
-                cx,
-                RoleRequest { role: binding.role, scope: binding.scope, duration },
-                reason,
-            )
-            .await
+        let request = RoleRequest { role: binding.role, scope: binding.scope, duration };
+        self.admission.file_role_request(cx, request, reason).await
     }
 }

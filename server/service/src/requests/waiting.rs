@@ -77,18 +77,8 @@ impl RequestService {
         let open = cached.requests.iter().filter(|stored| {
             stored.request.state.is_open() && would_change(&stored.request.subject, status)
         });
-        let to_waiting = |stored: &Arc<StoredRequest>| WaitingRequest {
-            id: stored.request.id.clone(),
-            titles: std::array::from_fn(|index| {
-                let text = Messages::for_language(Language::VARIANTS[index]);
-                (text.request.subject)(&stored.request.subject)
-            }),
-            requested_by: stored.request.requested_by.clone(),
-            is_pending: stored.request.state == RequestState::Pending,
-            is_for_viewer: can_decide(cx, &cx.rights(), stored),
-        };
         open.filter(|stored| unverified_caller(cx, stored).may_view(&stored.request))
-            .map(to_waiting)
+            .map(|stored| to_waiting(cx, stored))
             .collect()
     }
 
@@ -110,6 +100,20 @@ impl RequestService {
             .filter(|request| can_continue(rights, request))
             .cloned()
             .collect()
+    }
+}
+
+fn to_waiting(cx: &RequestContext, stored: &StoredRequest) -> WaitingRequest {
+    let titles = std::array::from_fn(|index| {
+        let text = Messages::for_language(Language::VARIANTS[index]);
+        (text.request.subject)(&stored.request.subject)
+    });
+    WaitingRequest {
+        id: stored.request.id.clone(),
+        titles,
+        requested_by: stored.request.requested_by.clone(),
+        is_pending: stored.request.state == RequestState::Pending,
+        is_for_viewer: can_decide(cx, &cx.rights(), stored),
     }
 }
 

@@ -96,7 +96,8 @@ impl PolicyService {
 
     /// Returns what counts against the ceilings of a scope.
     pub(crate) async fn scope_usage(&self, scope: &Scope) -> Result<ScopeUsage> {
-        Ok(self.usage_within(scope).await?(scope))
+        let usage_of = self.usage_within(scope).await?;
+        Ok(usage_of(scope))
     }
 
     /// Measures `scope` once, and returns a lookup for the use of any scope within it.

@@ -47,16 +47,16 @@ impl PolicyService {
     pub async fn preview_team(&self, cx: &RequestContext, team: &NewTeam) -> Result<TeamPreview> {
         let policy = self.prepare_policy(cx, team.policy.clone())?;
         let roster = self.check_team(cx, team).await?;
-        let warnings = [
-            team.lacks_approver().then_some(TeamWarning::NoApprover),
-            (!roster.groups.is_empty() && self.accounts.oidc().is_none())
-                .then_some(TeamWarning::GroupsWithoutOidc),
-            roster
-                .groups
-                .iter()
-                .any(|(group, _)| group == ANY_GROUP)
-                .then_some(TeamWarning::AllOidcUsers),
-        ];
+        let mut warnings = Vec::new();
+        if team.lacks_approver() {
+            warnings.push(TeamWarning::NoApprover);
+        }
+        if !roster.groups.is_empty() && self.accounts.oidc().is_none() {
+            warnings.push(TeamWarning::GroupsWithoutOidc);
+        }
+        if roster.groups.iter().any(|(group, _)| group == ANY_GROUP) {
+            warnings.push(TeamWarning::AllOidcUsers);
+        }
         let policy = self.preview_policy(cx, policy).await?;
         let accounts = roster
             .accounts
@@ -70,7 +70,7 @@ impl PolicyService {
             policy,
             grants: accounts.chain(groups).collect(),
             new_accounts: roster.new_users.into_iter().map(|user| user.name).collect(),
-            warnings: warnings.into_iter().flatten().collect(),
+            warnings,
         })
     }
 

@@ -5,6 +5,7 @@ use futures::{FutureExt, StreamExt, future::BoxFuture, stream};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Health, Verb,
+    access::Rights,
     access::Scope,
     actions::{ActionKind, deployment::DeploymentFact, intent::Intent},
     error::AppError,
@@ -65,21 +66,24 @@ impl RequestService {
     /// The fleet lists the least healthy first. Once the user has seen the form, their order stays.
     pub fn bulk_order(&self, cx: &RequestContext, form: &BulkForm) -> Vec<String> {
         let rights = cx.rights();
-        let is_healthy = |text: &String| match text.parse() {
-            Ok(Scope::Ensemble(name)) if rights.may(Verb::View, &name) => {
-                self.lookup.status_of(&name).is_ok_and(|status| {
-                    status.health == Health::Healthy && status.maintenance.is_none()
-                })
-            }
-            _ => false,
-        };
+
         let mut ensembles = form.ensembles.clone();
         if form.action.is_empty()
-            && let Some(canary) = ensembles.iter().position(is_healthy)
+            && let Some(canary) =
+                ensembles.iter().position(|text| self.is_visibly_healthy(&rights, text))
         {
             ensembles[..=canary].rotate_right(1);
         }
         ensembles
+    }
+
+    fn is_visibly_healthy(&self, rights: &Rights, ensemble: &str) -> bool {
+        let Ok(Scope::Ensemble(name)) = ensemble.parse() else { return false };
+        if !rights.may(Verb::View, &name) {
+            return false;
+        }
+        let Ok(status) = self.lookup.status_of(&name) else { return false };
+        status.health == Health::Healthy && status.maintenance.is_none()
     }
 
     pub(super) async fn plan_spec(&self, cx: &RequestContext, spec: &BulkSpec) -> Result<BulkPlan> {
@@ -111,24 +115,20 @@ impl RequestService {
         let planned = match action {
             BulkAction::Restart => self.actions.plan(cx, name, &Intent::RESTART).await,
             BulkAction::Upgrade { version } => {
-                self.actions
-                    .plan(
-                        cx,
-                        name,
-                        &Intent::Upgrade { version: version.clone(), image: String::new() },
-                    )
-                    .await
+                let intent = Intent::Upgrade { version: version.clone(), image: String::new() };
+                self.actions.plan(cx, name, &intent).await
             }
             BulkAction::Configure(form) => self.actions.plan_input(cx, name, form.clone()).await,
         };
+        let mut plan = match planned {
+            Ok(plan) => plan,
+            Err(error) => return ItemPlan::Unavailable(to_cause(error)),
+        };
         // The whole change would wait for a person to deploy this one.
-        let planned = planned.map(|mut plan| {
-            if plan.awaits_deployment() {
-                plan.add_guard(Guard::blocks(DeploymentFact::NotInBulk));
-            }
-            plan
-        });
-        planned.map_or_else(|error| ItemPlan::Unavailable(to_cause(error)), ItemPlan::from)
+        if plan.awaits_deployment() {
+            plan.add_guard(Guard::blocks(DeploymentFact::NotInBulk));
+        }
+        ItemPlan::from(plan)
     }
 
     /// Plans a requested bulk change again, with the requester's current permissions.

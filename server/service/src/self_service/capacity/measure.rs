@@ -31,10 +31,8 @@ impl PolicyService {
             .flat_map(|cluster| cluster.retained_volumes())
             .filter(|kept| scope.covers(&kept.ensemble));
         let kept = kept.map(|kept| {
-            (
-                kept.ensemble,
-                Allocation { storage_bytes: total_bytes(&kept.volumes), ..Allocation::default() },
-            )
+            let storage_bytes = total_bytes(&kept.volumes);
+            (kept.ensemble, Allocation { storage_bytes, ..Allocation::default() })
         });
         Allocations::default().with(ensembles).with(kept)
     }
@@ -130,15 +128,11 @@ impl PolicyService {
             .map(|member| self.member_storage(&observed.name, member))
             .filter(|bytes| *bytes > 0)
             .collect();
-        let spare_at = |size: u16| {
-            total_bytes(
-                spare
-                    .iter()
-                    .filter(|spare| spare.members == Some(size) && !spare.volume.deleting)
-                    .map(|spare| &spare.volume),
-            )
-        };
-        let reused: Vec<u64> = (1..=members).map(spare_at).filter(|bytes| *bytes > 0).collect();
+
+        let reused: Vec<u64> = (1..=members)
+            .map(|size| spare_bytes_at(observed, size))
+            .filter(|bytes| *bytes > 0)
+            .collect();
         let missing = usize::from(members).saturating_sub(sizes.len() + reused.len());
         let template = self.template_bytes(observed);
         let added =
@@ -217,4 +211,13 @@ fn counts_against_ceilings(name: &EnsembleName) -> bool {
         EnsembleKind::Kubernetes | EnsembleKind::Tenant => true,
         EnsembleKind::ByAddress => false,
     }
+}
+
+/// Returns the size of the spare volumes that the member which makes up this size would reuse.
+fn spare_bytes_at(observed: &ObservedEnsemble, size: u16) -> u64 {
+    let reusable = observed
+        .spare_volumes
+        .iter()
+        .filter(|spare| spare.members == Some(size) && !spare.volume.deleting);
+    total_bytes(reusable.map(|spare| &spare.volume))
 }

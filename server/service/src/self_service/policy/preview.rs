@@ -99,10 +99,8 @@ impl PolicyService {
                     .filter_map(|change| self.strictest_new_check(&request, change, before, after));
                 if let Some(check) = checks.min_by_key(|check| check.result) {
                     // A bulk change can include ensembles that the caller doesn't see.
-                    if request
-                        .subject
-                        .bulk()
-                        .is_some_and(|bulk| !bulk.is_granted(&cx.rights(), Verb::View))
+                    if let Some(bulk) = request.subject.bulk()
+                        && !bulk.is_granted(&cx.rights(), Verb::View)
                     {
                         continue;
                     }
@@ -161,18 +159,22 @@ impl PolicyService {
         let is_new = |check: &PolicyCheck| {
             !known.iter().any(|old| old.fact == check.fact && old.result == check.result)
         };
-        let holds_back = |check: &PolicyCheck| match check.result {
-            CheckResult::Refuses => true,
-            CheckResult::NeedsApproval => {
-                request.state == RequestState::Approved && request.approval.is_none()
-            }
-            CheckResult::Waits => request.emergency.is_none(),
-            CheckResult::Passes => false,
-        };
+
         checks_at(after, change, start)
             .into_iter()
             .filter(is_new)
-            .filter(holds_back)
+            .filter(|check| holds_back(check, request))
             .min_by_key(|check| check.result)
+    }
+}
+
+fn holds_back(check: &PolicyCheck, request: &ChangeRequest) -> bool {
+    match check.result {
+        CheckResult::Refuses => true,
+        CheckResult::NeedsApproval => {
+            request.state == RequestState::Approved && request.approval.is_none()
+        }
+        CheckResult::Waits => request.emergency.is_none(),
+        CheckResult::Passes => false,
     }
 }
