@@ -193,10 +193,9 @@ impl OperationService {
             self.state.statuses.find(&operation.row.ensemble).map(|row| (*row.status).clone());
         let has_failed =
             matches!(operation.row.state, OperationState::Failed | OperationState::Aborted);
-        let recovery = if has_failed {
-            status.as_ref().and_then(|status| self.actions.recovery_action(status))
-        } else {
-            None
+        let recovery = match &status {
+            Some(status) if has_failed => self.actions.recovery_action(status),
+            _ => None,
         };
         Ok(OperationPage { operation, status, frame: None, recovery, now: self.clock.now() })
     }

@@ -137,10 +137,12 @@ impl ActionService {
     /// Returns the reachable clusters with their namespaces and storage classes, and the configured
     /// versions.
     fn create_options(&self) -> CreateOffer {
-        let is_reachable =
-            |cluster: &Arc<Cluster>| cluster.state().ready && cluster.unreachable_since().is_none();
-        let clusters =
-            self.clusters.iter().filter(is_reachable).map(|cluster| cluster.offer()).collect();
+        let clusters = self
+            .clusters
+            .iter()
+            .filter(|cluster| cluster.state().ready && cluster.unreachable_since().is_none())
+            .map(|cluster| cluster.offer())
+            .collect();
         CreateOffer { clusters, versions: self.config.versions.clone() }
     }
 
@@ -198,9 +200,10 @@ impl ActionService {
             });
         let (name, mut spec) =
             result.map_err(|errors| self.explain_leftovers(&requested_name(form), errors))?;
-        self.check_retained_volumes(&name, &mut spec)
-            .await
-            .map_or(Ok((name, spec)), |error| Err(vec![error]))
+        match self.check_retained_volumes(&name, &mut spec).await {
+            Some(error) => Err(vec![error]),
+            None => Ok((name, spec)),
+        }
     }
 
     /// Returns the reason, if any, why the retained volumes cannot be adopted. Gives `spec` the
@@ -243,7 +246,10 @@ impl ActionService {
             }
             _ => retained.fits(spec.members),
         };
-        (!fits).then_some(InvalidField {
+        if fits {
+            return None;
+        }
+        Some(InvalidField {
             field: Field::Members,
             error: FieldError::RetainedSizeMismatch { members },
         })
@@ -265,7 +271,9 @@ impl ActionService {
             let volumes = retained.volumes.len() as u16;
             let conflicts =
                 errors.iter_mut().filter(|entry| matches!(entry.error, FieldError::Taken { .. }));
-            conflicts.for_each(|entry| entry.error = FieldError::VolumesRetained { volumes });
+            for entry in conflicts {
+                entry.error = FieldError::VolumesRetained { volumes };
+            }
             return errors;
         }
         let objects = cluster.map(|cluster| cluster.leftovers(name)).unwrap_or_default();
@@ -306,15 +314,8 @@ impl ActionService {
             _ => true,
         };
         let retained = retained.map(|retained| {
-            (
-                retained
-                    .volumes
-                    .into_iter()
-                    .take(spec.replicas().into())
-                    .map(|volume| volume.claim)
-                    .collect(),
-                owns_volumes,
-            )
+            let mounted = retained.volumes.into_iter().take(spec.replicas().into());
+            (mounted.map(|volume| volume.claim).collect(), owns_volumes)
         });
         let context = CreateContext {
             taken_by: if spec.reuses_volumes {
@@ -324,10 +325,11 @@ impl ActionService {
             },
             adopted_claims: retained,
             namespace_exists: options.namespaces.contains(&name.namespace),
-            watched_elsewhere: spec
-                .package
-                .as_ref()
-                .and_then(|_| options.watched_elsewhere(&name.namespace)),
+            watched_elsewhere: if spec.package.is_some() {
+                options.watched_elsewhere(&name.namespace)
+            } else {
+                None
+            },
             is_restricted: cluster.is_restricted(&name.namespace).await,
             image_seen: self.is_image_in_use(&name.cluster, &spec.image),
             nodes: self.lookup.nodes(&name.cluster),
@@ -407,22 +409,28 @@ pub(crate) fn check_not_reserved(name: &EnsembleName) -> Result<(), InvalidField
 /// Blocks settings with which no member would start, or that would cost retained volumes their TTL
 /// znodes.
 fn check_new_settings(spec: &CreateSpec) -> Vec<Guard> {
+    if spec.settings.is_empty() {
+        return Vec::new();
+    }
     let initial = initial_settings(spec.reuses_volumes);
-    let against_initial = |change: &SettingChange| SettingChange {
-        before: initial.get(&change.key).cloned(),
-        ..change.clone()
-    };
-    let changes: Vec<SettingChange> = spec.settings.iter().map(against_initial).collect();
+    let changes: Vec<SettingChange> = spec
+        .settings
+        .iter()
+        .map(|change| SettingChange { before: initial.get(&change.key).cloned(), ..change.clone() })
+        .collect();
     let guards = check_timing(SettingsSource::ConfigMap, &initial, &changes, None)
         .into_iter()
         .chain(changes.iter().filter_map(check_risk));
-    guards.filter(|guard| !changes.is_empty() && guard.outcome == GuardOutcome::Blocks).collect()
+    guards.filter(|guard| guard.outcome == GuardOutcome::Blocks).collect()
 }
 
 /// Returns the namespaces of the scopes, or `None` if one of them covers a whole cluster.
 fn permitted_namespaces(scopes: &[Scope]) -> Option<Vec<String>> {
-    let mut namespaces: Vec<String> =
-        scopes.iter().map(|scope| scope.parts()[1].map(str::to_owned)).collect::<Option<_>>()?;
+    let mut namespaces = Vec::new();
+    for scope in scopes {
+        let [_, namespace, _] = scope.parts();
+        namespaces.push(namespace?.to_owned());
+    }
     namespaces.sort();
     namespaces.dedup();
     Some(namespaces)

@@ -133,15 +133,16 @@ impl ActionService {
 
 /// Returns the size and storage class, where all volumes agree on them.
 fn common_volume(status: &EnsembleStatus) -> CurrentVolume {
-    let volumes = || status.members.iter().filter_map(|member| member.volume.as_ref());
-    let common = |values: Vec<Option<&String>>| match values.split_first() {
-        Some((first, rest)) if rest.iter().all(|other| other == first) => first.cloned(),
-        _ => None,
-    };
+    let volumes = status.members.iter().filter_map(|member| member.volume.as_ref());
     CurrentVolume {
-        size: common(volumes().map(|volume| volume.size.as_ref()).collect()),
-        storage_class: common(volumes().map(|volume| volume.storage_class.as_ref()).collect()),
+        size: common_value(volumes.clone().map(|volume| volume.size.as_ref())),
+        storage_class: common_value(volumes.map(|volume| volume.storage_class.as_ref())),
     }
+}
+
+fn common_value<'a>(mut values: impl Iterator<Item = Option<&'a String>>) -> Option<String> {
+    let first = values.next()?;
+    if values.all(|other| other == first) { first.cloned() } else { None }
 }
 
 /// Returns the Kubernetes permission needed to read the template.

@@ -107,12 +107,11 @@ impl ActionService {
     }
 
     fn security_blocker(&self, name: &EnsembleName) -> Result<Option<GuardFact>> {
-        let unsupported = || GuardFact::Security(SecurityFact::Unsupported);
-        Ok(if security::is_offered(&*self.lookup.status_of(name)?) {
-            self.form_blocker(name, ACTION)
-        } else {
-            Some(unsupported())
-        })
+        let status = self.lookup.status_of(name)?;
+        if !security::is_offered(&status) {
+            return Ok(Some(GuardFact::Security(SecurityFact::Unsupported)));
+        }
+        Ok(self.form_blocker(name, ACTION))
     }
 
     /// Renews the certificate that Menagerie's CA has issued to the members, if it is due at `at`.
@@ -138,12 +137,10 @@ impl ActionService {
             return Ok(false);
         }
         let live = cluster.fetch_security(name, self.clock.now()).await.map_err(failed)?;
-        let is_in_use = |security: &Security| {
-            security.trusted_sources().any(|ca| *ca == CertificateSource::Menagerie)
-        };
-        let Some(live) = live.filter(|live| live.security.as_ref().is_some_and(is_in_use)) else {
+        let Some(live) = live else { return Ok(false) };
+        if !live.security.as_ref().is_some_and(trusts_own_ca) {
             return Ok(false);
-        };
+        }
         let before = validity.map(|validity| json!({"expiresAt": validity.until.rfc3339()}));
         let intent = self
             .audit
@@ -164,4 +161,8 @@ impl ActionService {
 /// Leaves a third of the lifetime, in case Menagerie is down or lacks access.
 const fn renewal_time(validity: Validity) -> Timestamp {
     validity.from.plus_ms((validity.until.ms() - validity.from.ms()) / 3 * 2)
+}
+
+fn trusts_own_ca(security: &Security) -> bool {
+    security.trusted_sources().any(|ca| *ca == CertificateSource::Menagerie)
 }

@@ -42,21 +42,7 @@ impl ActionService {
         let running = self.lookup.running_operation(&status.name);
         let stopped = observed.stopped.is_some();
         let context = self.plan_context(status, &observed, None, &[]);
-        // Offer Repair and Replace only when needed, since they would otherwise alarm users.
-        let is_listed = |action: &ActionKind| match action {
-            ActionKind::Repair => repair::is_needed(&context),
-            ActionKind::Adopt => adopt::is_adoptable(status),
-            ActionKind::Security => security::is_offered(status),
-            ActionKind::UndoAdoption => adopt::can_undo(&context),
-            ActionKind::Restore => self.backups.may_have_exact_backups() && status.is_native(),
-            ActionKind::Recover => {
-                self.backups.is_enabled()
-                    && running.is_none()
-                    && restore::is_recovery_offered(&context)
-            }
-            ActionKind::Replace => running.is_none() && replace::candidate(&context).is_some(),
-            _ => ActionKind::MENU.contains(action),
-        };
+        let is_changing = running.is_some();
         let ability = |action: ActionKind| {
             let is_applicable = match action.descriptor().applies_to {
                 AppliesTo::Running => !stopped || outage::allows_while_stopped(&context, action),
@@ -75,7 +61,33 @@ impl ActionService {
                 parent_blocker(&context, action).or_else(|| self.action_blocker(&context, action));
             ActionAvailability { action, blocked_by }
         };
-        actions.iter().copied().filter(is_listed).map(ability).collect()
+        let listed = actions
+            .iter()
+            .copied()
+            .filter(|action| self.is_action_listed(&context, *action, is_changing));
+        listed.map(ability).collect()
+    }
+
+    /// Lists Repair and Replace only when needed, since they would otherwise alarm users.
+    fn is_action_listed(
+        &self,
+        context: &PlanContext<'_>,
+        action: ActionKind,
+        is_changing: bool,
+    ) -> bool {
+        let status = context.status;
+        match action {
+            ActionKind::Repair => repair::is_needed(context),
+            ActionKind::Adopt => adopt::is_adoptable(status),
+            ActionKind::Security => security::is_offered(status),
+            ActionKind::UndoAdoption => adopt::can_undo(context),
+            ActionKind::Restore => self.backups.may_have_exact_backups() && status.is_native(),
+            ActionKind::Recover => {
+                self.backups.is_enabled() && !is_changing && restore::is_recovery_offered(context)
+            }
+            ActionKind::Replace => !is_changing && replace::candidate(context).is_some(),
+            _ => ActionKind::MENU.contains(&action),
+        }
     }
 
     /// Returns the reason to show in place of an action's form.

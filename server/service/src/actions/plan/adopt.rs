@@ -37,15 +37,8 @@ impl ActionService {
         {
             return Ok(inputs);
         }
-        match self
-            .read_adoption_inputs(
-                &*self.lookup.cluster(&name.cluster)?,
-                &status,
-                intent,
-                &mut inputs,
-            )
-            .await
-        {
+        let cluster = self.lookup.cluster(&name.cluster)?;
+        match self.read_adoption_inputs(&cluster, &status, intent, &mut inputs).await {
             Err(error) if error.is_unreachable() => {
                 let message = format!("could not read the objects of ensemble `{name}`");
                 return Err(Error::new(
@@ -119,11 +112,8 @@ impl ActionService {
         image: &str,
     ) -> Result<Result<Conversion, AdoptionFact>, WriteError> {
         let name = &status.name;
-        if let Some(port) = self
-            .state
-            .observed(name)
-            .map(|observed| observed.client_port)
-            .filter(|port| *port != 2181)
+        if let Some(port) = self.state.observed(name).map(|observed| observed.client_port)
+            && port != 2181
         {
             return Ok(Err(Refusal::Unsupported.of(format!("clientPort {port}"))));
         }

@@ -101,9 +101,9 @@ impl ActionService {
                 plan.add_guard(Guard::warns(fact));
             }
         }
-        let sets_resources = matches!(&plan.intent, Intent::PodTemplate { changes }
-            if changes.iter().any(|change| matches!(change.key, PodKey::Cpu | PodKey::Memory)));
-        if sets_resources {
+        if let Intent::PodTemplate { changes } = &plan.intent
+            && changes.iter().any(|change| matches!(change.key, PodKey::Cpu | PodKey::Memory))
+        {
             return;
         }
         let pods = cluster.resized_pods(&observed.name.namespace, restarted).await;
@@ -154,13 +154,8 @@ impl ActionService {
     ) -> Option<GuardFact> {
         // By now the round has written its template, which is meant to differ from the pod's.
         let has_rounds = intent.action().has_rounds();
-        let mut preflight = self
-            .run_preflight(
-                observed,
-                if has_rounds { &Intent::RESTART } else { intent },
-                &[pod.to_owned()],
-            )
-            .await?;
+        let intent = if has_rounds { &Intent::RESTART } else { intent };
+        let mut preflight = self.run_preflight(observed, intent, &[pod.to_owned()]).await?;
         preflight.owns_template |= has_rounds;
         Guard::first_blocker(preflight::guards(&preflight))
     }
@@ -180,16 +175,13 @@ impl ActionService {
             Intent::PodTemplate { changes } => observed.requirements.clone().with_changes(changes),
             _ => observed.requirements.clone(),
         };
-        Some(
-            cluster
-                .preflight(&PreflightRequest {
-                    observed,
-                    pods,
-                    requirements: &requirements,
-                    uses_current_template: !writes_template(intent),
-                })
-                .await,
-        )
+        let request = PreflightRequest {
+            observed,
+            pods,
+            requirements: &requirements,
+            uses_current_template: !writes_template(intent),
+        };
+        Some(cluster.preflight(&request).await)
     }
 }
 
@@ -202,28 +194,14 @@ const fn writes_template(intent: &Intent) -> bool {
 /// Returns the pods to be replaced, in order: those that Menagerie deletes or, if the owner
 /// replaces them, all from the highest ordinal down.
 fn pods_to_replace(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
-    let deleted = |step: &Step| match step {
-        Step::RestartMember { pod, .. }
-        | Step::TryChange { pod, .. }
-        | Step::TrySettings { pod, .. } => vec![pod.clone()],
-        Step::ReplacePods { pods } if plan.is_for_outage() => {
-            pods.iter().map(|planned| planned.pod.clone()).collect()
-        }
-        _ => Vec::new(),
-    };
     let mut seen = HashSet::new();
     let pods: Vec<String> = plan
         .steps
         .iter()
-        .flat_map(|planned| deleted(&planned.step))
+        .flat_map(|planned| deleted_pods(plan, &planned.step))
         .filter(|pod| seen.insert(pod.clone()))
         .collect();
-    let is_by_owner = |step: &Step| {
-        matches!(
-            step,
-            Step::TriggerRestart { .. } | Step::AwaitPods { .. } | Step::AwaitRollout { .. }
-        )
-    };
+
     if pods.is_empty() && plan.steps.iter().any(|planned| is_by_owner(&planned.step)) {
         // A member that fails to start goes first, or the others would wait for it.
         let first = restart::first_member(plan);
@@ -233,6 +211,22 @@ fn pods_to_replace(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
         return all.into_iter().map(|member| member.pod.clone()).collect();
     }
     pods
+}
+
+fn deleted_pods(plan: &Plan, step: &Step) -> Vec<String> {
+    match step {
+        Step::RestartMember { pod, .. }
+        | Step::TryChange { pod, .. }
+        | Step::TrySettings { pod, .. } => vec![pod.clone()],
+        Step::ReplacePods { pods } if plan.is_for_outage() => {
+            pods.iter().map(|planned| planned.pod.clone()).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn is_by_owner(step: &Step) -> bool {
+    matches!(step, Step::TriggerRestart { .. } | Step::AwaitPods { .. } | Step::AwaitRollout { .. })
 }
 
 /// Adds diff lines to the pod's existing write, if any, so that writes stay in step order.
