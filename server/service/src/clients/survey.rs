@@ -6,6 +6,7 @@
 mod ephemerals;
 mod refusals;
 mod sessions;
+mod suspects;
 mod tree;
 mod trends;
 
@@ -33,7 +34,7 @@ use self::{
 };
 use super::ClientService;
 
-pub(super) use self::tree::Suspects;
+pub(super) use self::suspects::Suspects;
 
 /// The shortest time between two runs of a check.
 const MIN_INTERVAL_MS: i64 = 10_000;

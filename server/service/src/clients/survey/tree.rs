@@ -4,116 +4,23 @@
 use std::{cmp::Reverse, collections::HashMap};
 
 use menagerie_core::error::LogError;
-use menagerie_model::{
-    Timestamp, Zxid,
-    ensemble::{
-        activity::Signals,
-        client_problem::{ClientProblem, ClientReport},
-        explanation::Clue,
-        heap,
-    },
-    timestamp::MINUTE,
-    znodes::{
-        ZnodePath,
-        change::{Quota, QuotaLimit},
-        usage::{Branch, HighCounter, PACKET_LIMIT, WideParent},
-    },
-};
+use menagerie_model::{Timestamp, Zxid, ensemble::{activity::Signals, client_problem::{ClientProblem, ClientReport}, explanation::Clue, heap}, timestamp::MINUTE, znodes::{ZnodePath, change::{Quota, QuotaLimit}, usage::Branch}};
 use menagerie_state::is_client_finding;
-use menagerie_zookeeper::{
-    session::Session,
-    znodes::{ReadError, StatResult},
-};
+use menagerie_zookeeper::{session::Session, znodes::ReadError};
 
-use super::{MAX_CLUES, MIN_INTERVAL_MS, Scene};
+use super::{MAX_CLUES, MIN_INTERVAL_MS, Scene, suspects::Suspects};
+
 
 /// How often quotas and suspects are read again while clients write.
 const RECHECK_INTERVAL_MS: i64 = MINUTE;
 /// For how long after a rejection a quota counts as rejecting.
 const REJECTION_MS: i64 = 5 * MINUTE;
-const MAX_SUSPECTS: usize = 5;
 /// A tree of up to this many znodes is measured at first sight and after each election. Larger ones
 /// wait for the daily measurement.
 const MAX_SMALL_TREE: u64 = 20_000;
 /// The new znodes, and the transactions, after which any tree is measured.
 const MIN_NEW_ZNODES: u64 = 5_000;
 const MIN_NEW_TRANSACTIONS: u32 = 50_000_000;
-
-/// The znodes that are near a limit, the nearest first.
-#[derive(Default)]
-pub struct Suspects {
-    wide: Vec<WideParent>,
-    counters: Vec<HighCounter>,
-}
-
-impl Suspects {
-    pub fn add(&mut self, wide: &[WideParent], counters: &[HighCounter]) {
-        self.wide.retain(|old| wide.iter().all(|new| new.path != old.path));
-        self.wide.extend_from_slice(wide);
-        self.wide.sort_by_key(|parent| Reverse(parent.list_bytes));
-        self.wide.truncate(MAX_SUSPECTS);
-        self.counters.retain(|old| counters.iter().all(|new| new.path != old.path));
-        self.counters.extend_from_slice(counters);
-        self.counters.sort_by_key(|counter| Reverse(counter.highest()));
-        self.counters.truncate(MAX_SUSPECTS);
-    }
-
-    const fn is_empty(&self) -> bool {
-        self.wide.is_empty() && self.counters.is_empty()
-    }
-
-    /// Reads their stats. The length of a list is scaled by the number of children, because listing
-    /// them is what costs so much.
-    async fn reread(&self, session: &Session) -> Result<Self, ReadError> {
-        let paths: Vec<ZnodePath> = self
-            .wide
-            .iter()
-            .map(|wide| &wide.path)
-            .chain(self.counters.iter().map(|high| &high.path))
-            .cloned()
-            .collect();
-        let mut stats = session.stats(&paths).await?.into_iter().map(StatResult::ok);
-
-        let wide = self.wide.iter().zip(stats.by_ref()).filter_map(|(old, stat)| {
-            Some(with_children(old, stat?.num_children.unsigned_abs().into()))
-        });
-        let wide: Vec<WideParent> =
-            wide.filter(|wide| wide.list_bytes > PACKET_LIMIT / 4).collect();
-        let counters: Vec<HighCounter> = self
-            .counters
-            .iter()
-            .zip(stats)
-            .filter_map(|(old, stat)| HighCounter::new(&old.path, &stat?))
-            .collect();
-        let mut current = Self::default();
-        current.add(&wide, &counters);
-        Ok(current)
-    }
-
-    fn problems(&self) -> impl Iterator<Item = (ClientProblem, &ZnodePath)> {
-        let wide = self.wide.iter().map(|wide| {
-            (
-                ClientProblem::ChildList { children: wide.children, bytes: wide.list_bytes },
-                &wide.path,
-            )
-        });
-        let counters = self.counters.iter().map(|high| {
-            let value = high.highest();
-            let problem = if value == high.sequence {
-                ClientProblem::SequenceEnds { value }
-            } else {
-                ClientProblem::VersionEnds { value }
-            };
-            (problem, &high.path)
-        });
-        wide.chain(counters)
-    }
-}
-
-fn with_children(old: &WideParent, children: u64) -> WideParent {
-    let list_bytes = old.list_bytes * children / old.children.max(1);
-    WideParent { path: old.path.clone(), children, list_bytes }
-}
 
 /// The leader's figures whose change is a reason to look again.
 #[derive(Clone, Copy, PartialEq)]
