@@ -40,18 +40,6 @@ pub struct AlertService {
     receivers: ReceiverCache,
 }
 
-impl AlertService {
-    /// Returns the alerts, mutes and thresholds, which a task refreshes.
-    pub fn cache(&self) -> &AlertCache {
-        &self.cache
-    }
-
-    /// Returns the receivers and their allowed hosts, which a task refreshes.
-    pub fn receivers(&self) -> &ReceiverCache {
-        &self.receivers
-    }
-}
-
 /// Cached alerts, mutes and thresholds.
 #[derive(Default)]
 pub struct AlertCache {
@@ -75,6 +63,16 @@ impl AlertCache {
 }
 
 impl AlertService {
+    /// Returns the alerts, mutes and thresholds, which a task refreshes.
+    pub fn cache(&self) -> &AlertCache {
+        &self.cache
+    }
+
+    /// Returns the receivers and their allowed hosts, which a task refreshes.
+    pub fn receivers(&self) -> &ReceiverCache {
+        &self.receivers
+    }
+
     /// Reloads the cache and returns the alerts. This replica's changes apply immediately, another
     /// replica's at the next periodic refresh.
     pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {

@@ -255,7 +255,7 @@ impl ActionService {
     }
 
     /// Returns the engine's configured waiting and observation times.
-    pub(crate) fn pace(&self) -> Pace {
+    pub(super) fn pace(&self) -> Pace {
         Pace { steady_s: self.config.operation.steady_s, watch_s: self.config.operation.watch_s }
     }
 
@@ -355,7 +355,7 @@ impl ActionService {
 
 /// Sets the fingerprint: a SHA-256 hash of everything in the plan that matters to the user who
 /// confirms it.
-pub(crate) fn with_fingerprint(mut plan: Plan) -> Plan {
+pub(super) fn with_fingerprint(mut plan: Plan) -> Plan {
     let input = serde_json::to_vec(&plan.fingerprint_input()).unwrap_or_default();
     plan.fingerprint = hex::encode(Sha256::digest(input));
     plan

@@ -15,7 +15,7 @@ use crate::audit::Visitor;
 
 impl AdmissionService {
     /// Audits and announces the emergency of a direct change that is about to run.
-    pub(crate) async fn record_emergency(
+    pub(super) async fn record_emergency(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,

@@ -46,7 +46,7 @@ impl AdmissionService {
     }
 
     /// Files a direct change. `payload` is its data, which is kept only until the request ends.
-    pub(crate) async fn file_direct(
+    pub(super) async fn file_direct(
         &self,
         cx: &RequestContext,
         change: DirectChange,

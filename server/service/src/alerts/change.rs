@@ -108,7 +108,7 @@ impl AlertService {
         Ok(())
     }
 
-    pub(crate) fn alert_intent(
+    pub(super) fn alert_intent(
         &self,
         cx: &RequestContext,
         action: AuditAction,

@@ -14,7 +14,7 @@ use menagerie_view::ensemble::connect::{
 use super::EnsembleService;
 
 impl EnsembleService {
-    pub(crate) fn client_access(&self, status: &EnsembleStatus, rights: &Rights) -> ClientAccess {
+    pub(super) fn client_access(&self, status: &EnsembleStatus, rights: &Rights) -> ClientAccess {
         let name = &status.name;
         let Some(observed) = self.state.observed(name) else { return ClientAccess::default() };
         let pods = || {

@@ -34,7 +34,7 @@ impl FleetService {
     }
 
     /// Returns the cordoned nodes that host members of these ensembles, by cluster.
-    pub(crate) fn cordoned_nodes(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<CordonedNodes> {
+    pub(super) fn cordoned_nodes(&self, statuses: &[Arc<EnsembleStatus>]) -> Vec<CordonedNodes> {
         let by_cluster = self.clusters.iter().map(|cluster| {
             let mut nodes = cluster.cordoned_nodes();
             if !nodes.is_empty() {

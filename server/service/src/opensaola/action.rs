@@ -167,7 +167,7 @@ async fn execute(
 
 /// Removes the install annotation from packages that failed to install. Otherwise OpenSaola would
 /// retry at its next start, and disable the package enabled at that time.
-pub(crate) async fn cancel_installs(cluster: &Cluster, packages: &[&str]) -> Result<()> {
+pub(super) async fn cancel_installs(cluster: &Cluster, packages: &[&str]) -> Result<()> {
     for package in packages {
         let Some(live) = cluster
             .find_package(package)

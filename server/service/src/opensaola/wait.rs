@@ -20,7 +20,7 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Waits until the package is enabled, or has failed to install.
-pub(crate) async fn until_installed(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
+pub(super) async fn until_installed(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
     until(|| async move {
         match find_package(cluster, package) {
             Some(row) if row.state == PackageState::Enabled => Ok(true),
@@ -35,7 +35,7 @@ pub(crate) async fn until_installed(cluster: &Cluster, package: &str) -> Result<
 
 /// Waits until the package is disabled. Cancels the request if OpenSaola refuses it, because it
 /// would otherwise take effect unexpectedly later.
-pub(crate) async fn until_uninstalled(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
+pub(super) async fn until_uninstalled(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
     until(|| async move {
         if find_package(cluster, package).is_some_and(|row| row.state == PackageState::Disabled) {
             return Ok(true);
@@ -59,7 +59,7 @@ pub(crate) async fn until_uninstalled(cluster: &Cluster, package: &str) -> Resul
 }
 
 /// Waits until the package is known to be disabled.
-pub(crate) async fn until_disabled(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
+pub(super) async fn until_disabled(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
     until(|| async move {
         Ok(find_package(cluster, package).is_none_or(|row| row.state == PackageState::Disabled))
     })
@@ -67,13 +67,13 @@ pub(crate) async fn until_disabled(cluster: &Cluster, package: &str) -> Result<C
 }
 
 /// Waits until the package is gone.
-pub(crate) async fn until_removed(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
+pub(super) async fn until_removed(cluster: &Cluster, package: &str) -> Result<ChangeOutcome> {
     until(|| async move { Ok(find_package(cluster, package).is_none()) }).await
 }
 
 /// Waits until an ensemble uses this package version. Cancels a failed update immediately, because
 /// until then OpenSaola ignores every other change.
-pub(crate) async fn until_updated(
+pub(super) async fn until_updated(
     cluster: &Cluster,
     name: &EnsembleName,
     version: &str,
@@ -95,7 +95,7 @@ pub(crate) async fn until_updated(
 }
 
 /// Waits until the ensemble has no pending update.
-pub(crate) async fn until_cancelled(
+pub(super) async fn until_cancelled(
     cluster: &Cluster,
     name: &EnsembleName,
 ) -> Result<ChangeOutcome> {
@@ -133,7 +133,7 @@ fn package_refusal(package: &str, message: String) -> Error {
 
 /// Waits until the operator uses this package and its pods are ready with the current spec. Its own
 /// status reports readiness too early.
-pub(crate) async fn until_operator_ready(
+pub(super) async fn until_operator_ready(
     cluster: &Cluster,
     namespace: &str,
     name: &str,
@@ -150,7 +150,7 @@ pub(crate) async fn until_operator_ready(
 }
 
 /// Waits until the operator uses this package. Fails with OpenSaola's message if the update fails.
-pub(crate) async fn until_operator_updated(
+pub(super) async fn until_operator_updated(
     cluster: &Cluster,
     namespace: &str,
     name: &str,
@@ -170,7 +170,7 @@ pub(crate) async fn until_operator_updated(
 }
 
 /// Waits until the operator is gone.
-pub(crate) async fn until_operator_removed(
+pub(super) async fn until_operator_removed(
     cluster: &Cluster,
     namespace: &str,
     name: &str,

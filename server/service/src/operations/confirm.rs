@@ -20,7 +20,7 @@ use super::OperationService;
 use crate::{admission::Admission, input::validate_reason};
 
 impl OperationService {
-    pub(crate) async fn confirm_plan(
+    pub(super) async fn confirm_plan(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,

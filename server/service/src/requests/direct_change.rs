@@ -22,7 +22,7 @@ use crate::audit::audited::ChangeOutcome;
 
 impl RequestService {
     /// Describes what an open request would do now. Fails if its target has changed.
-    pub(crate) async fn preview_direct_change(
+    pub(super) async fn preview_direct_change(
         &self,
         cx: &RequestContext,
         id: Uuid,
@@ -59,7 +59,7 @@ impl RequestService {
     }
 
     /// Checks that the requester could make the change now, without making it.
-    pub(crate) async fn check_direct_change(
+    pub(super) async fn check_direct_change(
         &self,
         cx: &RequestContext,
         id: Uuid,
@@ -101,7 +101,7 @@ impl RequestService {
     /// the request as started.
     ///
     /// A restore, a move or a tenant's change may continue in the background.
-    pub(crate) async fn run_direct_change(
+    pub(super) async fn run_direct_change(
         &self,
         cx: &RequestContext,
         id: Uuid,

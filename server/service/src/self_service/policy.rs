@@ -124,7 +124,7 @@ impl PolicyService {
 
     /// Authorises a save, and returns the policy as it would be stored. Fails with the first
     /// invalid field.
-    pub(crate) fn prepare_policy(&self, cx: &RequestContext, policy: Policy) -> Result<Policy> {
+    pub(super) fn prepare_policy(&self, cx: &RequestContext, policy: Policy) -> Result<Policy> {
         cx.authorize_grant(&governing_scope(&policy.scope))?;
         let (policy, errors) = validate(policy);
         errors
@@ -133,7 +133,7 @@ impl PolicyService {
             .map_or(Ok(policy), |InvalidField { field, error }| Err(invalid(field, error)))
     }
 
-    pub(crate) fn policy_intent(
+    pub(super) fn policy_intent(
         &self,
         cx: &RequestContext,
         action: AuditAction,

@@ -28,7 +28,7 @@ pub(crate) fn page_window(query: &TimeQuery, now: Timestamp) -> Result<TimeWindo
 }
 
 /// Resolves a range in `zone`, or fails with the name of the invalid parameter.
-pub(crate) fn resolve_window(query: &TimeQuery, zone: &Zone, now: Timestamp) -> Result<TimeWindow> {
+pub(super) fn resolve_window(query: &TimeQuery, zone: &Zone, now: Timestamp) -> Result<TimeWindow> {
     let range = if query.range.is_empty() { DEFAULT_RANGE } else { &query.range };
     let Some((_, span)) = RANGES.into_iter().find(|(key, _)| *key == range) else {
         return Err(bad_parameter(
@@ -67,7 +67,7 @@ pub(crate) fn resolve_window(query: &TimeQuery, zone: &Zone, now: Timestamp) -> 
 
 /// Shortens a preset range that ends now, if more than a tenth of it precedes `start`. It keeps its
 /// query, so it grows with the data.
-pub(crate) fn starting_at(window: &TimeWindow, start: Timestamp) -> Option<TimeWindow> {
+pub(super) fn starting_at(window: &TimeWindow, start: Timestamp) -> Option<TimeWindow> {
     if !window.is_live()
         || window.query.range.is_empty()
         || start <= window.from.plus_ms(window.span_ms() / 10)
