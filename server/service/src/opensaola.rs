@@ -28,7 +28,7 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::{Cluster, Clusters, WriteError};
 use menagerie_model::{
-    EnsembleName, IntoEnumIterator, Verb,
+    IntoEnumIterator, Verb,
     access::Scope,
     actions::create::platform::MissingPrerequisite,
     error::AppError,
@@ -71,7 +71,6 @@ impl OpenSaolaService {
     pub fn list_packages(&self, cx: &RequestContext) -> PackagesPage {
         let rights = cx.rights();
         let scopes = rights.scopes(Verb::View);
-
         let mut clusters: Vec<_> = self
             .clusters
             .iter()

@@ -43,7 +43,6 @@ impl TeamService {
     pub async fn list_teams(&self, cx: &RequestContext, search: &str) -> Result<Vec<Team>> {
         let rights = cx.rights();
         let search = search.trim().to_lowercase();
-
         let usage_of = self.policies.usage_within(&Scope::Everything).await?;
         let mut teams = Vec::new();
         let mut after = None;

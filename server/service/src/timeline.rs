@@ -215,7 +215,6 @@ impl TimelineService {
                 .without_before(since);
             paths.push(PathSeries { path, series });
         }
-
         let peak = |path: &PathSeries| {
             path.series.lines.iter().flat_map(|line| line.values.iter().flatten()).copied().max()
         };

@@ -297,7 +297,6 @@ impl Accounts {
     pub async fn sign_in_with_secret(&self, visitor: &Visitor, secret: &str) -> Result<User> {
         let is_valid =
             self.sign_in_secret.lock().take_if(|hash| *hash == secret::sha256(secret)).is_some();
-
         let first = self
             .cache
             .borrow()
@@ -305,12 +304,16 @@ impl Accounts {
             .iter()
             .min_by_key(|(id, _)| **id)
             .map(|(id, account)| (*id, account.name.clone()));
-        let (true, Some((account, name))) = (is_valid, first) else {
-            return Err(Error::new(
+        match first {
+            Some((account, name)) if is_valid => self.sign_in_as(visitor, account, name).await,
+            _ => Err(Error::new(
                 AppError::TokenRefused,
                 "could not sign in: the link is invalid or has been used",
-            ));
-        };
+            )),
+        }
+    }
+
+    async fn sign_in_as(&self, visitor: &Visitor, account: Uuid, name: String) -> Result<User> {
         let now = self.clock.now();
         self.store
             .record_audit(&sign_in_intent(visitor, &name, now), &AuditOutcome::done(now))

@@ -77,7 +77,6 @@ impl AccessService {
     /// Removes a binding and returns the account that had it.
     pub async fn unbind_role(&self, cx: &RequestContext, id: &BindingId) -> Result<AccountId> {
         cx.authorize_somewhere(Verb::Admin)?;
-
         let id = validate::id(&id.0, AppError::NoSuchGrant)?;
         let Some((account, binding)) = self.store.find_binding(id).await? else {
             return Err(Error::new(AppError::NoSuchGrant, "could not find a role binding"));

@@ -39,7 +39,6 @@ impl AccessService {
             }
             _ => Vec::new(),
         };
-
         Ok(UsersPage {
             rows: rows.into_iter().map(|row| with_visible_bindings(row, &rights)).collect(),
             opened: opened.map(|row| with_visible_bindings(row, &rights)),

@@ -2,12 +2,27 @@
 
 mod plan;
 
-use menagerie_core::{context::RequestContext, error::{Error, LogError, Result}};
-use menagerie_model::{EnsembleName, IntoEnumIterator, Verb, access::Scope, actions::create::{CreateSpec, Preset}, ensemble::member::Volume, error::AppError, form_field::{Field, FieldError, InvalidField}, name, plan::Plan, self_service::policy::{Policy, PolicyAction, Rule}};
-use menagerie_view::actions::{create::{CreateForm, CreateOffer, check::check as check_form}, pages::CreatePage};
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, LogError, Result},
+};
+use menagerie_model::{
+    EnsembleName, IntoEnumIterator, Verb,
+    access::Scope,
+    actions::create::{CreateSpec, Preset},
+    ensemble::member::Volume,
+    error::AppError,
+    form_field::{Field, FieldError, InvalidField},
+    name,
+    plan::Plan,
+    self_service::policy::{Policy, PolicyAction, Rule},
+};
+use menagerie_view::actions::{
+    create::{CreateForm, CreateOffer, check::check as check_form},
+    pages::CreatePage,
+};
 
 use super::ActionService;
-
 
 impl ActionService {
     /// Loads the form. With `review=yes`, adds its errors or, if it is valid, the plan. The first
@@ -260,8 +275,6 @@ impl ActionService {
         }
         errors
     }
-
-
 }
 
 /// Refuses the name of a rehearsal's ensemble, which is neither backed up nor open to any role.

@@ -59,7 +59,6 @@ impl ClientService {
     /// Returns whether every member either has listed its sessions or is known to have none.
     fn has_all_sessions(&self, name: &EnsembleName, clients: &Clients) -> bool {
         let Ok(status) = self.lookup.status_of(name) else { return false };
-
         let knows_members = status.quorum.serving > 0
             && !status.is_partly_visible()
             && status.members.iter().all(|member| {

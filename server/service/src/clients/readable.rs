@@ -28,7 +28,6 @@ impl ClientService {
     pub(super) fn readable(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Readable> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let tenant = self.lookup.status_of(name)?.tenant.clone();
-
         let mut roots = cx.rights().paths(Verb::ZnodeRead, name);
         if let Some(tenant) = &tenant {
             roots = roots

@@ -32,7 +32,6 @@ pub fn group(mut sessions: Vec<ClientSession>, query: &LoadQuery) -> (Vec<Worklo
     }
     let mut workloads: Vec<Workload> =
         owners.into_iter().map(|(owner, sessions)| to_workload(owner, sessions)).collect();
-
     workloads.sort_by(|a, b| {
         is_own(a).cmp(&is_own(b)).then_with(|| busiest_first(&a.figures, &b.figures))
     });

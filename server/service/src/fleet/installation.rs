@@ -105,7 +105,6 @@ fn backup_values(config: &BackupConfig) -> Vec<(String, String)> {
             ("azure.prefix", azure.prefix.clone()),
         ]);
     }
-
     values.extend([
         ("ensembles", join_scopes(&config.ensembles)),
         ("every_hours", config.every_hours.to_string()),

@@ -54,7 +54,6 @@ impl FleetService {
             .await
             .ok_or_warn("could not list the resolved alerts");
         let is_truncated = stored.as_ref().is_some_and(|stored| stored.is_truncated);
-
         let resolved: Option<Vec<AlertRow>> =
             stored.map(|stored| stored.alerts.into_iter().map(resolved_row).collect());
         let firing = self.alerts.list_alerts(cx, scope);

@@ -133,7 +133,6 @@ fn read_files(tar: &[u8]) -> Result<Files, PackageError> {
 /// Strips a leading `./`. Returns `None` if the path could escape the package.
 fn sanitize_path(path: &str) -> Option<String> {
     let path = path.strip_prefix("./").unwrap_or(path);
-
     path.split('/').all(is_plain_segment).then(|| path.to_owned())
 }
 
@@ -146,7 +145,6 @@ fn strip_root(files: Files) -> Result<Files, PackageError> {
     if files.contains_key(METADATA) {
         return Ok(files);
     }
-
     let root = files
         .keys()
         .find_map(|path| path.strip_suffix(METADATA)?.strip_suffix('/'))

@@ -1,11 +1,30 @@
 //! Plans the creation of a validated ensemble, with a dry run of its objects.
 
-use menagerie_core::{context::RequestContext, error::{LogError, Result}};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_kubernetes::{MANAGE_NETWORK_POLICY, initial_settings};
-use menagerie_model::{EnsembleName, actions::{ActionKind, create::CreateSpec, intent::Intent, settings::{SettingChange, SettingsSource}}, ensemble::driver::DriverKind, plan::{Guard, GuardOutcome, Plan, PlanVerdict, setting_risk::check as check_risk, setting_timing::check_timing}};
+use menagerie_model::{
+    EnsembleName,
+    actions::{
+        ActionKind,
+        create::CreateSpec,
+        intent::Intent,
+        settings::{SettingChange, SettingsSource},
+    },
+    ensemble::driver::DriverKind,
+    plan::{
+        Guard, GuardOutcome, Plan, PlanVerdict, setting_risk::check as check_risk,
+        setting_timing::check_timing,
+    },
+};
 use menagerie_planner::create::{self, CreateContext};
 
-use crate::actions::{ActionService, plan::{dry_run_guard, with_fingerprint}};
+use crate::actions::{
+    ActionService,
+    plan::{dry_run_guard, with_fingerprint},
+};
 
 impl ActionService {
     pub(crate) async fn plan_create(
@@ -130,4 +149,3 @@ fn check_new_settings(spec: &CreateSpec) -> Vec<Guard> {
         .chain(changes.iter().filter_map(check_risk));
     guards.filter(|guard| guard.outcome == GuardOutcome::Blocks).collect()
 }
-

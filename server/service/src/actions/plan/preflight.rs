@@ -201,7 +201,6 @@ fn pods_to_replace(plan: &Plan, status: &EnsembleStatus) -> Vec<String> {
         .flat_map(|planned| deleted_pods(plan, &planned.step))
         .filter(|pod| seen.insert(pod.clone()))
         .collect();
-
     if pods.is_empty() && plan.steps.iter().any(|planned| is_by_owner(&planned.step)) {
         // A member that fails to start goes first, or the others would wait for it.
         let first = restart::first_member(plan);

@@ -80,7 +80,6 @@ impl ReceiverCache {
                     .as_ref()
                     .and_then(|cipher| ReceiverSecrets::decrypt(cipher, &stored))
                     .unwrap_or_default();
-
                 ReceiverConfig {
                     url: non_empty(secrets.url),
                     secret: non_empty(secrets.secret),

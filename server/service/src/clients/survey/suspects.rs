@@ -2,8 +2,17 @@
 
 use std::cmp::Reverse;
 
-use menagerie_model::{ensemble::client_problem::ClientProblem, znodes::{ZnodePath, usage::{HighCounter, PACKET_LIMIT, WideParent}}};
-use menagerie_zookeeper::{session::Session, znodes::{ReadError, StatResult}};
+use menagerie_model::{
+    ensemble::client_problem::ClientProblem,
+    znodes::{
+        ZnodePath,
+        usage::{HighCounter, PACKET_LIMIT, WideParent},
+    },
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{ReadError, StatResult},
+};
 
 const MAX_SUSPECTS: usize = 5;
 
@@ -82,4 +91,3 @@ fn with_children(old: &WideParent, children: u64) -> WideParent {
     let list_bytes = old.list_bytes * children / old.children.max(1);
     WideParent { path: old.path.clone(), children, list_bytes }
 }
-

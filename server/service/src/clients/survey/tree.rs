@@ -4,12 +4,25 @@
 use std::{cmp::Reverse, collections::HashMap};
 
 use menagerie_core::error::LogError;
-use menagerie_model::{Timestamp, Zxid, ensemble::{activity::Signals, client_problem::{ClientProblem, ClientReport}, explanation::Clue, heap}, timestamp::MINUTE, znodes::{ZnodePath, change::{Quota, QuotaLimit}, usage::Branch}};
+use menagerie_model::{
+    Timestamp, Zxid,
+    ensemble::{
+        activity::Signals,
+        client_problem::{ClientProblem, ClientReport},
+        explanation::Clue,
+        heap,
+    },
+    timestamp::MINUTE,
+    znodes::{
+        ZnodePath,
+        change::{Quota, QuotaLimit},
+        usage::Branch,
+    },
+};
 use menagerie_state::is_client_finding;
 use menagerie_zookeeper::{session::Session, znodes::ReadError};
 
 use super::{MAX_CLUES, MIN_INTERVAL_MS, Scene, suspects::Suspects};
-
 
 /// How often quotas and suspects are read again while clients write.
 const RECHECK_INTERVAL_MS: i64 = MINUTE;

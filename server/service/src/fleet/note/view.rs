@@ -80,7 +80,6 @@ impl FleetService {
     /// Removes a view, for its owner or a global administrator.
     pub async fn remove_view(&self, cx: &RequestContext, id: &str) -> Result<()> {
         let owner = (!cx.rights().may_everywhere(Verb::Admin)).then(|| cx.account());
-
         let id = Uuid::parse_str(id).map_err(|_| not_found())?;
         if !self.store.remove_view(id, owner).await? {
             return Err(not_found());

@@ -5,8 +5,7 @@ use futures::{FutureExt, StreamExt, future::BoxFuture, stream};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Health, Verb,
-    access::Rights,
-    access::Scope,
+    access::{Rights, Scope},
     actions::{ActionKind, deployment::DeploymentFact, intent::Intent},
     error::AppError,
     plan::{Guard, GuardFact},
@@ -66,7 +65,6 @@ impl RequestService {
     /// The fleet lists the least healthy first. Once the user has seen the form, their order stays.
     pub fn bulk_order(&self, cx: &RequestContext, form: &BulkForm) -> Vec<String> {
         let rights = cx.rights();
-
         let mut ensembles = form.ensembles.clone();
         if form.action.is_empty()
             && let Some(canary) =

@@ -128,7 +128,6 @@ impl PolicyService {
             .map(|member| self.member_storage(&observed.name, member))
             .filter(|bytes| *bytes > 0)
             .collect();
-
         let reused: Vec<u64> = (1..=members)
             .map(|size| spare_bytes_at(observed, size))
             .filter(|bytes| *bytes > 0)

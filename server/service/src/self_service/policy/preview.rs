@@ -159,7 +159,6 @@ impl PolicyService {
         let is_new = |check: &PolicyCheck| {
             !known.iter().any(|old| old.fact == check.fact && old.result == check.result)
         };
-
         checks_at(after, change, start)
             .into_iter()
             .filter(is_new)

@@ -126,7 +126,6 @@ fn remaining_terms(
 ) -> Option<Vec<String>> {
     let titles = Language::iter().flat_map(|language| title(Messages::for_language(language)));
     let words = titles.collect::<Vec<_>>().join(" ").to_lowercase();
-
     let (mentioned, remaining): (Vec<String>, Vec<String>) =
         terms.iter().cloned().partition(|term| is_mentioned(&words, term));
     mentioned.iter().any(|term| term.len() >= MIN_TERM_BYTES).then_some(remaining)
