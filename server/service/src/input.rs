@@ -34,3 +34,26 @@ pub(crate) fn validate_reason_in(field: Field, reason: &str) -> Result<&str> {
         reason => Ok(reason),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn error_kind(reason: &str) -> AppError {
+        validate_reason(reason).unwrap_err().kind
+    }
+
+    #[test]
+    fn reason_is_required_and_never_truncated() {
+        assert_eq!(validate_reason("  CHG-1: new CA  ").unwrap(), "CHG-1: new CA");
+        assert_eq!(validate_reason(&"ü".repeat(500)).unwrap().chars().count(), 500);
+        assert_eq!(
+            error_kind(" \n"),
+            AppError::Invalid { field: Field::Reason, error: FieldError::Missing }
+        );
+        assert_eq!(
+            error_kind(&"x".repeat(501)),
+            AppError::Invalid { field: Field::Reason, error: FieldError::TooLong { limit: 500 } }
+        );
+    }
+}

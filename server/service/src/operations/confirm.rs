@@ -203,26 +203,3 @@ fn outdated(name: &EnsembleName) -> Error {
         format!("could not confirm a plan for ensemble `{name}`: the plan is outdated"),
     )
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn error_kind(reason: &str) -> AppError {
-        validate_reason(reason).unwrap_err().kind
-    }
-
-    #[test]
-    fn reason_is_required_and_never_truncated() {
-        assert_eq!(validate_reason("  CHG-1: new CA  ").unwrap(), "CHG-1: new CA");
-        assert_eq!(validate_reason(&"ü".repeat(500)).unwrap().chars().count(), 500);
-        assert_eq!(
-            error_kind(" \n"),
-            AppError::Invalid { field: Field::Reason, error: FieldError::Missing }
-        );
-        assert_eq!(
-            error_kind(&"x".repeat(501)),
-            AppError::Invalid { field: Field::Reason, error: FieldError::TooLong { limit: 500 } }
-        );
-    }
-}
