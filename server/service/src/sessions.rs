@@ -18,7 +18,7 @@ use menagerie_kubernetes::{
     Cluster, Clusters, LiveLogin, MemberEndpoint, PodPort, Tls, WriteError,
 };
 use menagerie_model::{
-    EnsembleName, Member, MemberState, Verb,
+    EnsembleKind, EnsembleName, Member, MemberState, Verb,
     access::{Binding, Credential, CredentialId, Rights, Role, Scheme, Scope},
     ensemble::{driver::DriverKind, release::parse_version, security::SUPER_USER},
     znodes::ZnodePath,
@@ -325,8 +325,9 @@ impl SessionService {
             .get(name, credential_ids, open)
             .await
             .map_err(|error| error.with_tls_error(tls_policy.error()))?;
-        if name.is_by_address() {
-            self.track_connection(name, uid, &session);
+        match name.kind() {
+            EnsembleKind::ByAddress => self.track_connection(name, uid, &session),
+            EnsembleKind::Kubernetes | EnsembleKind::Tenant => {}
         }
         let host = tenant.as_ref().map_or(name, |tenant| &tenant.host);
         self.own_sessions.pooled.get_with((host.clone(), session.id()), async {}).await;
@@ -618,9 +619,13 @@ impl SessionService {
                 || self.is_tls_only(name, member)
                 || self.accepts_sessions(name, member)
         });
+        let prefers_serving = match name.kind() {
+            EnsembleKind::ByAddress => true,
+            EnsembleKind::Kubernetes | EnsembleKind::Tenant => false,
+        };
         members.sort_by_key(|member| {
             (
-                !member.state.is_serving() && name.is_by_address(),
+                prefers_serving && !member.state.is_serving(),
                 member.state == MemberState::ReadOnly,
                 member.state == MemberState::Leader,
             )

@@ -4,7 +4,7 @@
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_kubernetes::Cluster;
 use menagerie_model::{
-    EnsembleName, Timestamp, Verb,
+    EnsembleKind, EnsembleName, Timestamp, Verb,
     access::Scope,
     audit::AuditAction,
     backups::{
@@ -260,14 +260,13 @@ impl BackupService {
     }
 
     fn knows_ensembles_of(&self, name: &EnsembleName) -> bool {
-        if !name.has_pods() {
-            return if name.is_tenant() {
-                self.lookup.are_tenants_listed(&name.cluster)
-            } else {
-                self.state.is_listed(&name.cluster)
-            };
+        match name.kind() {
+            EnsembleKind::Kubernetes => {
+                self.clusters.find(&name.cluster).is_none_or(|cluster| !self.is_pending(&cluster))
+            }
+            EnsembleKind::ByAddress => self.state.is_listed(&name.cluster),
+            EnsembleKind::Tenant => self.lookup.are_tenants_listed(&name.cluster),
         }
-        self.clusters.find(&name.cluster).is_none_or(|cluster| !self.is_pending(&cluster))
     }
 
     /// Until a cluster is listed or has failed to answer, all its ensembles would pass for deleted.

@@ -94,7 +94,7 @@ impl BackupService {
         }
         let config = &self.config.backup;
         let covers = |scopes: &[Scope]| scopes.iter().any(|scope| scope.covers(name));
-        let exact = covers(&config.exact.ensembles) && name.has_pods();
+        let exact = covers(&config.exact.ensembles) && name.kind().has_pods();
         let is_fixed = !covers(&config.allow_modes);
         let modes = if is_fixed { Arc::default() } else { self.cache.modes.borrow().clone() };
         let scopes = if modes.policies.is_empty() {
@@ -116,7 +116,7 @@ impl BackupService {
             policy: policies.max_by_key(|(_, mode)| *mode),
             own: modes.ensembles.get(name).copied(),
             may_read_files: self.may_read_files(name),
-            lacks_pods: !name.has_pods(),
+            lacks_pods: !name.kind().has_pods(),
         }
     }
 
@@ -131,7 +131,7 @@ impl BackupService {
     }
 
     pub(super) fn may_read_files(&self, name: &EnsembleName) -> Option<bool> {
-        if !name.has_pods() {
+        if !name.kind().has_pods() {
             return Some(false);
         }
         let cluster = self.clusters.find(&name.cluster)?;

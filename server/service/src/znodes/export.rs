@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
-    EnsembleName, Role, Verb,
+    EnsembleKind, EnsembleName, Role, Verb,
     access::Rights,
     znodes::{Acl, ZnodePath},
 };
@@ -151,16 +151,21 @@ impl Export {
         &mut self,
         service: &ZnodeService,
     ) -> Result<Option<Batch>> {
-        let roles = if self.name.is_tenant() { &[Role::Editor] } else { BACKUP_ROLES };
+        let roles = match self.name.kind() {
+            EnsembleKind::Tenant => &[Role::Editor],
+            EnsembleKind::Kubernetes | EnsembleKind::ByAddress => BACKUP_ROLES,
+        };
         self.next_batch(service, &global_rights(roles)).await
     }
 
     /// Reads the quotas for a backup. A tenant has only its own, which is no part of its data.
     pub(crate) async fn read_quotas(&self, service: &ZnodeService) -> Result<Quotas> {
-        if self.name.is_tenant() {
-            return Ok(Quotas::default());
+        match self.name.kind() {
+            EnsembleKind::Tenant => Ok(Quotas::default()),
+            EnsembleKind::Kubernetes | EnsembleKind::ByAddress => {
+                self.read_with_retry(|| self.walk_quotas(service)).await
+            }
         }
-        self.read_with_retry(|| self.walk_quotas(service)).await
     }
 
     async fn walk_quotas(&self, service: &ZnodeService) -> Result<Quotas, ZnodeAccessError> {

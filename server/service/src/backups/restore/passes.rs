@@ -7,7 +7,7 @@ use menagerie_core::{
     error::{Error, LogError, Result},
 };
 use menagerie_model::{
-    EnsembleName,
+    EnsembleKind, EnsembleName,
     backups::{Backup, BackupBlocker, Restore},
     error::AppError,
     tenants::is_tenant_user,
@@ -98,7 +98,7 @@ pub(crate) async fn run(
     }
 
     // A quota within a chroot would replace the tenant's own.
-    if !into.is_tenant() {
+    if !is_chroot(&into) {
         for quota in service.store.backup_quotas(name, backup.at).await? {
             target.set_quota(&quota).await?;
             passes.report_progress().await?;
@@ -112,8 +112,8 @@ pub(crate) async fn run(
         }
     }
     // The ACL of a chroot names its tenant's user.
-    if !name.is_tenant()
-        && !into.is_tenant()
+    if !is_chroot(name)
+        && !is_chroot(&into)
         && let Some(mut root) = root
     {
         let substituted = substitute_hidden_digests(std::slice::from_mut(&mut root), substitute)?;
@@ -326,4 +326,11 @@ impl Requirements {
 /// The root exists in every ensemble, so it is never created.
 fn is_root(record: &Record) -> bool {
     record.path.depth() == 0
+}
+
+fn is_chroot(name: &EnsembleName) -> bool {
+    match name.kind() {
+        EnsembleKind::Tenant => true,
+        EnsembleKind::Kubernetes | EnsembleKind::ByAddress => false,
+    }
 }

@@ -5,7 +5,8 @@ use menagerie_core::{
     error::{LogError, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb, audit::znode_change::ZnodeChangeRecord, znodes::ZnodePath,
+    EnsembleKind, EnsembleName, IntoEnumIterator, Verb, audit::znode_change::ZnodeChangeRecord,
+    znodes::ZnodePath,
 };
 use menagerie_view::znodes::change::action::ZnodeAction;
 use tokio::time::timeout;
@@ -62,13 +63,17 @@ impl ZnodeService {
         path: &ZnodePath,
     ) -> Vec<ZnodeAction> {
         let rights = cx.rights();
-        let can_write = !rights.paths(Verb::ZnodeWrite, name).is_empty();
-        let is_allowed = |action: &ZnodeAction| {
-            can_write
-                && rights.may_at(action.verb(), name, path)
-                && !prepare::is_forbidden(*action, path)
+        if rights.paths(Verb::ZnodeWrite, name).is_empty() {
+            return Vec::new();
+        }
+        let takes_quotas = match name.kind() {
+            EnsembleKind::Kubernetes | EnsembleKind::ByAddress => true,
+            EnsembleKind::Tenant => false,
         };
-        let is_possible = |action: &ZnodeAction| *action != ZnodeAction::Quota || !name.is_tenant();
-        ZnodeAction::ALL.into_iter().filter(is_allowed).filter(is_possible).collect()
+        ZnodeAction::iter()
+            .filter(|action| rights.may_at(action.verb(), name, path))
+            .filter(|action| !prepare::is_forbidden(*action, path))
+            .filter(|action| takes_quotas || *action != ZnodeAction::Quota)
+            .collect()
     }
 }
