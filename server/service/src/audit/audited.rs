@@ -5,6 +5,7 @@
 
 use std::{future::Future, time::Duration};
 
+use backon::{ConstantBuilder, Retryable};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -14,7 +15,7 @@ use menagerie_store::{AuditIntent, AuditOutcome, Store};
 use serde_json::Value;
 use tokio::{
     task::JoinHandle,
-    time::{Instant, sleep, timeout},
+    time::{Instant, timeout},
 };
 use tracing::{Instrument, error};
 
@@ -27,7 +28,8 @@ const RECORD_TIMEOUT: Duration = Duration::from_secs(10);
 const RECORD_RETRY_PERIOD: Duration = Duration::from_secs(24 * 3600);
 /// The same after any other error, such as a lock or statement timeout.
 const RECORD_ERROR_RETRY_PERIOD: Duration = Duration::from_secs(600);
-const RECORD_RETRY_DELAY: Duration = Duration::from_secs(2);
+const RECORD_BACKOFF: ConstantBuilder =
+    ConstantBuilder::new().with_delay(Duration::from_secs(2)).without_max_times();
 
 /// A pending change, as described in the audit log.
 pub struct Change<'a> {
@@ -168,25 +170,19 @@ impl AuditService {
         let request_id = cx.request_id.clone();
         let start = Instant::now();
         let retries = async move {
-            loop {
-                let attempt = write(store.clone());
-                match attempt.await {
-                    Ok(()) => return true,
-                    Err(error)
-                        if error.is_unavailable() && start.elapsed() < RECORD_RETRY_PERIOD => {}
-                    Err(_) if start.elapsed() < RECORD_ERROR_RETRY_PERIOD => {}
-                    Err(error) => {
-                        error!(
-                            request.id = request_id,
-                            error = %error,
-                            audit.number = number,
-                            "could not record how a change ended"
-                        );
-                        return false;
-                    }
-                }
-                sleep(RECORD_RETRY_DELAY).await;
+            let result = (move || write(store.clone()))
+                .retry(RECORD_BACKOFF)
+                .when(move |error| start.elapsed() < retry_period(error))
+                .await;
+            if let Err(error) = &result {
+                error!(
+                    request.id = request_id,
+                    error = %error,
+                    audit.number = number,
+                    "could not record how a change ended"
+                );
             }
+            result.is_ok()
         };
         match timeout(RECORD_TIMEOUT, tokio::spawn(retries.in_current_span())).await {
             Ok(Ok(true)) => Ok(()),
@@ -196,6 +192,10 @@ impl AuditService {
             )),
         }
     }
+}
+
+fn retry_period(error: &menagerie_store::Error) -> Duration {
+    if error.is_unavailable() { RECORD_RETRY_PERIOD } else { RECORD_ERROR_RETRY_PERIOD }
 }
 
 /// The state of a change after it was written.

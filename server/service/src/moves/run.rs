@@ -8,6 +8,7 @@ use std::{
     time::Duration,
 };
 
+use backon::{ConstantBuilder, Retryable};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, LogError, Result},
@@ -45,6 +46,8 @@ use crate::{
 const CLAIM_MS: i64 = 30_000;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+const BACKUP_BACKOFF: ConstantBuilder =
+    ConstantBuilder::new().with_delay(POLL_INTERVAL).without_max_times();
 /// How long a session on the target may be another replica's canary.
 const CANARY_TIMEOUT: Duration = Duration::from_secs(6);
 /// How long a copy waits for busy members to list their sessions.
@@ -392,18 +395,13 @@ impl Run<'_> {
     /// Backs up the source's files, and restores them on the target.
     async fn restore(&mut self) -> Result<()> {
         let source = self.stored.state.source.clone();
-        let at = loop {
-            match Box::pin(self.moves.backups.back_up_for_move(&source)).await {
-                Ok(at) => break at,
-                Err(error)
-                    if error.kind
-                        == (AppError::BackupBlocked { blocker: BackupBlocker::Running }) =>
-                {
-                    sleep(POLL_INTERVAL).await
-                }
-                Err(error) => return Err(blocked(MoveBlocker::BackupFailed).with_source(error)),
-            }
-        };
+        let backups = &self.moves.backups;
+        let another_is_running = AppError::BackupBlocked { blocker: BackupBlocker::Running };
+        let at = (|| Box::pin(backups.back_up_for_move(&source)))
+            .retry(BACKUP_BACKOFF)
+            .when(|error| error.kind == another_is_running)
+            .await
+            .map_err(|error| blocked(MoveBlocker::BackupFailed).with_source(error))?;
         // The backup may have taken minutes.
         let (source_tree, target) = self.open_trees().await?;
         // No restored znode is newer than the source's mark. A client's write after the restore is,

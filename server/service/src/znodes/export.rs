@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use backon::{ConstantBuilder, Retryable};
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleKind, EnsembleName, Role, Verb,
@@ -13,7 +14,7 @@ use menagerie_zookeeper::{
     session::Session,
     znodes::{Step, Walk, quota},
 };
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 
 use super::{
     ZnodeAccessError, ZnodeService,
@@ -22,9 +23,9 @@ use super::{
 };
 use crate::sessions::{BACKUP_ROLES, global_rights};
 
-/// The number of attempts per batch, and the delay between them.
-const MAX_ATTEMPTS: u8 = 5;
-const RETRY_DELAY: Duration = Duration::from_secs(3);
+/// Five attempts for each batch.
+const READ_BACKOFF: ConstantBuilder =
+    ConstantBuilder::new().with_max_times(4).with_delay(Duration::from_secs(3));
 /// How long a page waits for a trial of its export.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_SAVED_QUOTAS: usize = 20_000;
@@ -217,15 +218,9 @@ impl Export {
 
     async fn read_with_retry<T, F: Future<Output = Result<T, ZnodeAccessError>>>(
         &self,
-        mut read: impl FnMut() -> F,
+        read: impl FnMut() -> F,
     ) -> Result<T> {
-        for _ in 1..MAX_ATTEMPTS {
-            match read().await {
-                Ok(value) => return Ok(value),
-                Err(_) => sleep(RETRY_DELAY).await,
-            }
-        }
-        read().await.map_err(|error| error.into_error(&self.name, &self.root))
+        read.retry(READ_BACKOFF).await.map_err(|error| error.into_error(&self.name, &self.root))
     }
 
     /// Reads one batch. Without a walk it resumes after the last znode returned, so a batch that

@@ -2,23 +2,22 @@
 
 use std::{io, time::Duration};
 
+use backon::{ConstantBuilder, Retryable};
 use menagerie_backup::{BLOCK_BYTES, RemoteFile, Volume};
-use menagerie_core::{
-    error::LogError,
-    observed::{Directories, Mode, ProbeOutcome},
-};
+use menagerie_core::observed::{Directories, Mode, ProbeOutcome};
 use menagerie_kubernetes::Container;
 use menagerie_model::{EnsembleName, Member, MemberState, Timestamp, Zxid};
 use tokio::{
     task::JoinHandle,
     time::{Instant, sleep},
 };
+use tracing::debug;
 
 use super::blocking::Runtime;
 use crate::backups::BackupService;
 
-const READ_ATTEMPTS: u8 = 3;
-const RETRY_DELAY: Duration = Duration::from_secs(1);
+const READ_BACKOFF: ConstantBuilder =
+    ConstantBuilder::new().with_max_times(2).with_delay(Duration::from_secs(1));
 /// How long a member may take to log what it has applied.
 const LOG_WAITS: u8 = 10;
 const LOG_WAIT: Duration = Duration::from_millis(300);
@@ -193,17 +192,10 @@ impl MemberVolume {
     ) -> JoinHandle<io::Result<Vec<u8>>> {
         let container = self.files.container.clone();
         self.runtime.handle.spawn(async move {
-            for _ in 1..READ_ATTEMPTS {
-                match container
-                    .read_blocks(&path, BLOCK_BYTES, first_block, blocks)
-                    .await
-                    .ok_or_debug("will read a member's file again")
-                {
-                    Some(bytes) => return Ok(bytes),
-                    None => sleep(RETRY_DELAY).await,
-                }
-            }
-            container.read_blocks(&path, BLOCK_BYTES, first_block, blocks).await
+            (|| container.read_blocks(&path, BLOCK_BYTES, first_block, blocks))
+                .retry(READ_BACKOFF)
+                .notify(|error, _| debug!(%error, "will read a member's file again"))
+                .await
         })
     }
 }

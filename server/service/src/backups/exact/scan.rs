@@ -8,6 +8,7 @@
 
 use std::{collections::HashSet, io, sync::Arc, time::Duration};
 
+use backon::{ConstantBuilder, Retryable};
 use menagerie_backup::{
     Error as FileError, Keys, Manifest, Point, Segment, Until, read_manifest, verify_segment,
 };
@@ -44,8 +45,8 @@ use crate::{
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 const CLUSTER_TIMEOUT: Duration = Duration::from_secs(30);
-const LIST_ATTEMPTS: u8 = 20;
-const LIST_RETRY_DELAY: Duration = Duration::from_secs(30);
+const LIST_BACKOFF: ConstantBuilder =
+    ConstantBuilder::new().with_max_times(19).with_delay(Duration::from_secs(30));
 /// The age up to which a segment is left to the replica that may still be recording it.
 const SHIPMENT_MS: i64 = MINUTE;
 
@@ -88,16 +89,9 @@ impl BackupService {
         if self.config.backup.exact.ensembles.is_empty() || self.store.has_exact_backups().await? {
             return Ok(());
         }
-        let mut listing = has_exact_files(self.archive()?).await;
+        let archive = self.archive()?;
         // The store may start later than Menagerie. A key that may not list it looks the same.
-        for _ in 1..LIST_ATTEMPTS {
-            if listing.is_ok() {
-                break;
-            }
-            sleep(LIST_RETRY_DELAY).await;
-            listing = has_exact_files(self.archive()?).await;
-        }
-        match listing {
+        match (|| has_exact_files(archive)).retry(LIST_BACKOFF).await {
             Ok(true) => {}
             Ok(false) => return Ok(()),
             Err(error) => {
