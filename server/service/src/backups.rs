@@ -160,15 +160,15 @@ impl BackupService {
     pub fn due_backups(&self) -> Vec<EnsembleName> {
         let cache = self.cache.latest.borrow().clone();
         let now = self.clock.now();
-        let is_due = |name: &EnsembleName| {
-            self.is_backed_up(name)
-                && cache.get(name).and_then(|latest| latest.period)
-                    < Some(self.period_start(name, now))
-        };
         let statuses = self.state.statuses.statuses();
         statuses
             .iter()
-            .filter(|status| is_due(&status.name) && self.is_reachable(status))
+            .filter(|status| self.is_backed_up(&status.name))
+            .filter(|status| {
+                let period = cache.get(&status.name).and_then(|latest| latest.period);
+                period < Some(self.period_start(&status.name, now))
+            })
+            .filter(|status| self.is_reachable(status))
             .map(|status| status.name.clone())
             .collect()
     }
@@ -182,9 +182,12 @@ impl BackupService {
             None => &status.name,
         };
         let addresses = self.state.observed(name).and_then(|observed| observed.addresses.clone());
-        addresses.is_some_and(|addresses| !addresses.accepted_at.is_empty())
-            // A read-only member is cut off, so its data may be old.
-            || self.sessions.connectable_members(name).iter().any(|member| member.state != MemberState::ReadOnly)
+        if addresses.is_some_and(|addresses| !addresses.accepted_at.is_empty()) {
+            return true;
+        }
+        // A read-only member is cut off, so its data may be old.
+        let members = self.sessions.connectable_members(name);
+        members.iter().any(|member| member.state != MemberState::ReadOnly)
     }
 
     /// Returns the start of the backup period that contains `at`. Unlike an index, a time keeps
@@ -193,8 +196,8 @@ impl BackupService {
     /// An ensemble's first period begins with its creation, so that it doesn't share one with an
     /// earlier ensemble of its name.
     fn period_start(&self, name: &EnsembleName, at: Timestamp) -> i64 {
-        let start = at.ms()
-            - at.ms() % (i64::from(self.cached_schedule(name).effective().every_hours) * HOUR_MS);
+        let period_ms = i64::from(self.cached_schedule(name).effective().every_hours) * HOUR_MS;
+        let start = at.ms() - at.ms() % period_ms;
         start.max(self.lookup.lifetime_start(name).ms())
     }
 
@@ -205,14 +208,16 @@ impl BackupService {
     /// Returns the last backup of each ensemble that has one.
     pub fn last_backups(&self) -> Vec<LastBackup> {
         let cache = self.cache.latest.borrow().clone();
-        let last = |(name, latest): (&EnsembleName, &LatestBackups)| {
-            Some(LastBackup {
+        let mut backups = Vec::new();
+        for (name, latest) in cache.iter() {
+            let Some(last) = &latest.last else { continue };
+            backups.push(LastBackup {
                 ensemble: name.clone(),
-                is_complete: latest.last.as_ref()?.is_complete(),
+                is_complete: last.is_complete(),
                 complete_at: latest.complete_at,
-            })
-        };
-        cache.iter().filter_map(last).collect()
+            });
+        }
+        backups
     }
 
     /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and
@@ -224,17 +229,14 @@ impl BackupService {
     ) -> Option<BackupSummary> {
         let LatestBackups { last, failed, .. } =
             self.cache.latest.borrow().get(name).cloned().unwrap_or_default();
-        let is_later = |failed: &Backup| last.as_ref().is_none_or(|last| last.at < failed.at);
-        let failed = failed.filter(is_later);
+        if !self.is_backed_up(name) && last.is_none() {
+            return None;
+        }
+        let failed = failed.filter(|failed| last.as_ref().is_none_or(|last| last.at < failed.at));
         let can_download = self.may_read_backups(rights, name);
         let needs_schedule =
             self.has_schedule(name) && self.cached_schedule(name).earlier.is_some();
-        (self.is_backed_up(name) || last.is_some()).then_some(BackupSummary {
-            last,
-            failed,
-            can_download,
-            needs_schedule,
-        })
+        Some(BackupSummary { last, failed, can_download, needs_schedule })
     }
 
     /// Lists an ensemble's backups, newest first. Cluster administrators also get those of deleted
@@ -284,14 +286,6 @@ impl BackupService {
         if backups.is_empty() && exact.backups.is_empty() {
             self.lookup.status_of(name)?;
         }
-        let with_address = |restore: Restore| {
-            let address = self
-                .lookup
-                .status_of(&restore.into)
-                .ok()
-                .and_then(|status| status.client_endpoint.clone());
-            (restore, address)
-        };
         let rights = cx.rights();
         let is_scheduled = self.has_schedule(name) && self.lookup.status_of(name).is_ok();
         let earlier = self.select_earlier(name, &backups, &exact.backups);
@@ -317,12 +311,18 @@ impl BackupService {
             rehearsals: Rehearsals::default(),
             exact,
             targets: self.restore_targets(cx, &restores).await?,
-            restores: restores.into_iter().map(with_address).collect(),
+            restores: restores.into_iter().map(|restore| self.with_address(restore)).collect(),
             can_manage: rights.may(Verb::Admin, name),
             can_restore: self.may_read_backups(&rights, name),
             has_snapshots: self.snapshot_target(name).is_some(),
             read_at: self.clock.now(),
         })
+    }
+
+    /// Pairs a restore with the address of its target.
+    fn with_address(&self, restore: Restore) -> (Restore, Option<String>) {
+        let status = self.lookup.status_of(&restore.into).ok();
+        (restore, status.and_then(|status| status.client_endpoint.clone()))
     }
 
     /// Starts each kind of backup that the ensemble gets.
@@ -362,13 +362,11 @@ impl BackupService {
         at: &str,
     ) -> Result<Backup> {
         let requested = OffsetDateTime::parse(at, &Rfc3339).ok().map(Timestamp::from);
-        let is_requested = |backup: &Backup| {
-            backup.state == BackupState::Done && (at.is_empty() || Some(backup.at) == requested)
-        };
         self.visible_backups(cx, name)
             .await?
             .into_iter()
-            .find(is_requested)
+            .filter(|backup| backup.state == BackupState::Done)
+            .find(|backup| at.is_empty() || Some(backup.at) == requested)
             .ok_or_else(|| blocked(BackupBlocker::NoBackup))
     }
 
@@ -431,7 +429,8 @@ pub(crate) fn blocked(blocker: BackupBlocker) -> Error {
 }
 
 fn state_after(result: &Result<()>) -> BackupState {
-    result
-        .as_ref()
-        .map_or_else(|error| BackupState::Failed { reason: error.chain() }, |()| BackupState::Done)
+    match result {
+        Ok(()) => BackupState::Done,
+        Err(error) => BackupState::Failed { reason: error.chain() },
+    }
 }

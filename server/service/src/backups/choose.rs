@@ -56,7 +56,7 @@ impl BackupService {
             .lookup
             .status_of(&target)
             .map_err(|error| blocked(BackupBlocker::NoTarget).with_source(error))?;
-        let path = choice.one_path.then(|| parse_chosen_path(&choice.path)).transpose()?;
+        let path = if choice.one_path { Some(parse_chosen_path(&choice.path)?) } else { None };
         let mut subtree = BringBackQuery {
             path: path.clone().unwrap_or_else(ZnodePath::root).to_string(),
             from: if target == *name { String::new() } else { name.to_string() },
@@ -137,16 +137,12 @@ impl BackupService {
             range.from <= wanted && (wanted <= range.until || own_since <= range.from)
         });
         let latest = own.chain(ranges.map(|range| range.until.min(wanted))).max();
-        let assigned = || {
-            backups
-                .filter(|backup| backup.ownership == Ownership::Assigned)
-                .map(|backup| backup.at)
-                .max()
-                .map(Moment::Exact)
-        };
-        choose_moment(latest, portable, wanted, prefers_exact)
-            .or_else(assigned)
-            .ok_or_else(|| blocked(BackupBlocker::NothingBefore))
+        if let Some(moment) = choose_moment(latest, portable, wanted, prefers_exact) {
+            return Ok(moment);
+        }
+        let assigned = backups.filter(|backup| backup.ownership == Ownership::Assigned);
+        let newest = assigned.map(|backup| backup.at).max();
+        newest.map(Moment::Exact).ok_or_else(|| blocked(BackupBlocker::NothingBefore))
     }
 }
 
@@ -158,15 +154,17 @@ fn choose_moment(
     prefers_exact: bool,
 ) -> Option<Moment> {
     let Some((at, is_partial)) = portable else { return exact.map(Moment::Exact) };
-    let is_better = |exact: &Timestamp| match (*exact == wanted, at == wanted) {
+    let portable = Moment::Portable { at, is_partial };
+    let Some(exact) = exact else { return Some(portable) };
+    let is_exact_better = match (exact == wanted, at == wanted) {
         (true, true) => prefers_exact,
         (true, false) => true,
         (false, true) => false,
         (false, false) if is_partial => true,
         (false, false) if (exact.ms() - at.ms()).abs() <= SAME_ROUND_MS => prefers_exact,
-        (false, false) => *exact > at,
+        (false, false) => exact > at,
     };
-    Some(exact.filter(is_better).map_or(Moment::Portable { at, is_partial }, Moment::Exact))
+    Some(if is_exact_better { Moment::Exact(exact) } else { portable })
 }
 
 fn parse_chosen_path(text: &str) -> Result<ZnodePath> {

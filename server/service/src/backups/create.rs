@@ -215,12 +215,8 @@ struct BackupWriter<'a> {
 impl BackupWriter<'_> {
     async fn next(&mut self) -> io::Result<Option<Bytes>> {
         let Some(mut encoder) = self.encoder.take() else { return Ok(None) };
-        let bytes = match self
-            .export
-            .next_backup_batch(&self.service.znodes)
-            .await
-            .map_err(io::Error::other)?
-        {
+        let batch = self.export.next_backup_batch(&self.service.znodes).await;
+        let bytes = match batch.map_err(io::Error::other)? {
             None => {
                 let quotas = self
                     .export
@@ -236,10 +232,9 @@ impl BackupWriter<'_> {
                 encoder.finish()?
             }
             Some(batch) => {
-                batch
-                    .records
-                    .iter()
-                    .try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
+                for record in &batch.records {
+                    encoder.write_all(record.to_line().as_bytes())?;
+                }
                 self.backup.znodes += batch.records.len() as u64;
                 self.backup.denied += batch.denied.len() as u64;
                 self.backup.hidden_digests +=

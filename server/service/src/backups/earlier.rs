@@ -75,8 +75,8 @@ impl BackupService {
                     last.newest = last.newest.max(newest);
                 }
                 None => {
-                    let (is_recreated, may_still_run) =
-                        (self.lookup.status_of(&name).is_ok(), self.may_run_unseen(&name));
+                    let is_recreated = self.lookup.status_of(&name).is_ok();
+                    let may_still_run = self.may_run_unseen(&name);
                     all.push(EarlierBackups {
                         name,
                         count,

@@ -34,10 +34,10 @@ impl BackupService {
 
     /// Stores a file. Stores nothing if a configured key can't be read.
     pub(super) async fn put_file(&self, key: &str, content: Content<'_>) -> Result<()> {
-        let failed =
-            |error: io::Error| Error::internal("could not write the backup").with_source(error);
         let keys = self.current_keys().await?;
-        self.archive()?.put(key, encrypt(content, &keys).map_err(failed)?).await.map_err(failed)
+        let archive = self.archive()?;
+        let content = encrypt(content, &keys).map_err(unwritable)?;
+        archive.put(key, content).await.map_err(unwritable)
     }
 
     /// Returns a file's plain content. The caller says whether it is encrypted, so that a plain
@@ -62,6 +62,10 @@ impl BackupService {
     }
 }
 
+fn unwritable(error: io::Error) -> Error {
+    Error::internal("could not write the backup").with_source(error)
+}
+
 fn encrypt<'a>(content: Content<'a>, keys: &Keys) -> io::Result<Content<'a>> {
     let encryptor = Encryptor::new(Vec::new(), keys)?;
     let chunks = stream::try_unfold(Some((content, encryptor)), |state| async move {
@@ -81,7 +85,8 @@ fn decrypt(source: Source, decryptor: ChunkDecryptor) -> Content<'static> {
         let mut chunk = Vec::with_capacity(ChunkDecryptor::CHUNK_BYTES);
         (&mut source).take(ChunkDecryptor::CHUNK_BYTES as u64).read_to_end(&mut chunk).await?;
         let is_last = decryptor.decrypt(&mut chunk)?;
-        Ok(Some((Bytes::from(chunk), (!is_last).then_some((source, decryptor)))))
+        let next = if is_last { None } else { Some((source, decryptor)) };
+        Ok(Some((Bytes::from(chunk), next)))
     });
     chunks.boxed()
 }

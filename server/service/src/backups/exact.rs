@@ -173,16 +173,18 @@ impl BackupService {
         }
         let serving =
             self.state.statuses.statuses().into_iter().filter(|status| status.quorum.serving > 0);
-        let is_due = |name: &EnsembleName, uid: &Uid| {
-            let is_shipping =
-                self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
-            let kinds = self.coverage(name).kinds();
-            kinds.exact && (self.lacks_scheduled_backup(name, uid) || kinds.logs && !is_shipping)
-        };
         serving
-            .filter(|status| is_due(&status.name, &status.uid))
+            .filter(|status| self.is_exact_backup_due(&status.name, &status.uid))
             .map(|status| status.name.clone())
             .collect()
+    }
+
+    fn is_exact_backup_due(&self, name: &EnsembleName, uid: &Uid) -> bool {
+        let is_shipping =
+            self.newest_exact_backup(uid).is_some_and(|(_, shipped)| shipped.is_some());
+        let kinds = self.coverage(name).kinds();
+        let needs_new_chain = kinds.logs && !is_shipping;
+        kinds.exact && (self.lacks_scheduled_backup(name, uid) || needs_new_chain)
     }
 
     /// Returns the state of each ensemble that should have exact backups, also while a lost

@@ -33,10 +33,7 @@ impl RecordReader {
 
     /// Returns the next batch, or `None` at the end. A batch is empty in the middle of a long line.
     pub async fn next(&mut self) -> io::Result<Option<Vec<Record>>> {
-        let damaged = || io::Error::other("it is damaged");
-        let Some(content) = &mut self.content else {
-            return if self.decoder.get_ref().is_empty() { Ok(None) } else { Err(damaged()) };
-        };
+        let Some(content) = &mut self.content else { return self.finish() };
         // The buffer holds at most an unfinished line, which needs no second scan.
         let unfinished = self.decoder.get_ref().len();
         let target_len = unfinished + BATCH_BYTES;
@@ -65,6 +62,18 @@ impl RecordReader {
         text.drain(..start);
         Ok(Some(records))
     }
+
+    /// Fails if the file has ended within a line.
+    fn finish(&self) -> io::Result<Option<Vec<Record>>> {
+        if !self.decoder.get_ref().is_empty() {
+            return Err(damaged());
+        }
+        Ok(None)
+    }
+}
+
+fn damaged() -> io::Error {
+    io::Error::other("it is damaged")
 }
 
 pub fn unreadable(error: io::Error) -> Error {

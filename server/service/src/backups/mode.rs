@@ -17,7 +17,7 @@ use menagerie_model::{
     self_service::policy::enclosing_scopes,
 };
 use menagerie_store::AuditIntent;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{BackupService, blocked};
 use crate::{access::validate::not_offered, input::validate_optional_reason};
@@ -67,13 +67,10 @@ impl BackupService {
         let reason = validate_optional_reason(reason)?;
         let before = self.cache.modes.borrow().ensembles.get(name).copied();
         if before != planned.own {
-            let audit_state = |mode: Option<BackupMode>| {
-                Some(json!({ "mode": mode.map_or(BackupMode::INHERITED, <&str>::from) }))
-            };
             let intent = AuditIntent::new(cx, AuditAction::SetBackupMode, self.clock.now())
                 .with_ensemble(name)
                 .with_reason(reason)
-                .with_change(audit_state(before), audit_state(planned.own));
+                .with_change(Some(audit_state(before)), Some(audit_state(planned.own)));
             self.store.save_backup_mode(name, planned.own, &intent).await?;
             self.refresh_modes().await?;
         }
@@ -138,7 +135,8 @@ impl BackupService {
         if cluster.has_permissions(&[EXEC], &name.namespace) {
             return Some(true);
         }
-        (!cluster.missing_permissions(&[EXEC], &name.namespace).is_empty()).then_some(false)
+        let is_refused = !cluster.missing_permissions(&[EXEC], &name.namespace).is_empty();
+        if is_refused { Some(false) } else { None }
     }
 
     /// Returns whether a policy or an administrator has turned on the backups of any ensemble.
@@ -146,4 +144,8 @@ impl BackupService {
         let modes = self.cache.modes.borrow();
         !modes.ensembles.is_empty() || !modes.policies.is_empty()
     }
+}
+
+fn audit_state(mode: Option<BackupMode>) -> Value {
+    json!({ "mode": mode.map_or(BackupMode::INHERITED, <&str>::from) })
 }

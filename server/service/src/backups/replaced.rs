@@ -12,7 +12,7 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::{EnsembleName, OperationId};
 
 use super::{BackupService, file::RecordReader, key_suffix};
-use crate::znodes::Export;
+use crate::znodes::{Export, ZnodeService};
 
 impl BackupService {
     /// Exports the member in `pod`, reads the file back, and returns its key. Fails if an ACL hides
@@ -34,7 +34,8 @@ impl BackupService {
         );
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
         let mut writer = MemberWriter {
-            service: self,
+            service: &self.znodes,
+            max_mib: self.config.backup.max_mib,
             export: Export::of_member(name.clone(), session),
             encoder,
             znodes: 0,
@@ -71,7 +72,8 @@ async fn count_records(mut file: RecordReader) -> io::Result<usize> {
 }
 
 struct MemberWriter<'a> {
-    service: &'a BackupService,
+    service: &'a ZnodeService,
+    max_mib: u32,
     export: Export,
     /// `None` after the end of the export.
     encoder: Option<GzEncoder<Vec<u8>>>,
@@ -82,27 +84,22 @@ struct MemberWriter<'a> {
 impl MemberWriter<'_> {
     async fn next(&mut self) -> io::Result<Option<Bytes>> {
         let Some(mut encoder) = self.encoder.take() else { return Ok(None) };
-        let bytes = match self
-            .export
-            .next_backup_batch(&self.service.znodes)
-            .await
-            .map_err(io::Error::other)?
-        {
+        let batch = self.export.next_backup_batch(self.service).await.map_err(io::Error::other)?;
+        let bytes = match batch {
             None => encoder.finish()?,
             Some(batch) if !batch.denied.is_empty() => {
                 return Err(io::Error::other("an ACL hides znodes from Menagerie's credentials"));
             }
             Some(batch) => {
-                batch
-                    .records
-                    .iter()
-                    .try_for_each(|record| encoder.write_all(record.to_line().as_bytes()))?;
+                for record in &batch.records {
+                    encoder.write_all(record.to_line().as_bytes())?;
+                }
                 self.znodes += batch.records.len();
                 std::mem::take(self.encoder.insert(encoder).get_mut())
             }
         };
         self.bytes += bytes.len() as u64;
-        let max_mib = self.service.config.backup.max_mib;
+        let max_mib = self.max_mib;
         if self.bytes > u64::from(max_mib) << 20 {
             return Err(io::Error::other(format!(
                 "it is larger than {max_mib} MiB (backup.max_mib)"

@@ -63,9 +63,10 @@ impl BackupService {
         cx.authorize(Verb::View, name)?;
         let rights = cx.rights();
         let since = self.lookup.visible_since(&rights, name);
-        let is_visible =
-            |restore: &Restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since;
-        Ok(self.store.restores(name).await?.into_iter().filter(is_visible).collect())
+        let mut restores = self.store.restores(name).await?;
+        restores
+            .retain(|restore| rights.may(Verb::View, &restore.into) && restore.backup_at >= since);
+        Ok(restores)
     }
 
     /// Starts a restore, or files a request if the target's policies ask for one. Repeating a
@@ -172,12 +173,12 @@ impl BackupService {
         target: EnsembleName,
     ) -> Result<CheckedRestore> {
         let is_empty = self.znodes.is_empty(cx, &target).await.map_err(|error| {
-            blocked(if requires_sign_in(&error) {
+            let blocker = if requires_sign_in(&error) {
                 BackupBlocker::NeedsCredential
             } else {
                 BackupBlocker::NoTarget
-            })
-            .with_source(error)
+            };
+            blocked(blocker).with_source(error)
         })?;
         if self.store.is_restoring_into(&target).await? {
             return Err(blocked(BackupBlocker::Running));
@@ -271,16 +272,18 @@ impl BackupService {
             return Ok(Vec::new());
         }
         let last = self.store.last_restores_into(&targets).await?;
-        let is_resumable = |restore: &&Restore| {
-            is_unfinished(restore)
-                && last.contains(&restore.number)
-                && self.lookup.belongs_to_current(
+        Ok(restores
+            .iter()
+            .filter(|restore| is_unfinished(restore) && last.contains(&restore.number))
+            .filter(|restore| {
+                self.lookup.belongs_to_current(
                     &restore.into,
                     restore.target_uid.as_ref(),
                     restore.at,
                 )
-        };
-        Ok(restores.iter().filter(is_resumable).map(|restore| &restore.into).collect())
+            })
+            .map(|restore| &restore.into)
+            .collect())
     }
 
     /// Returns the targets to offer: ensembles that look empty or hold an unfinished restore,

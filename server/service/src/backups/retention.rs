@@ -25,7 +25,11 @@ pub struct Facts {
 }
 
 pub fn facts(all: &[Backup]) -> Vec<Facts> {
-    let to_facts = |backup: &Backup| Facts {
+    all.iter().map(to_facts).collect()
+}
+
+fn to_facts(backup: &Backup) -> Facts {
+    Facts {
         at: backup.at,
         state: backup.state.clone(),
         znodes: backup.znodes,
@@ -33,8 +37,7 @@ pub fn facts(all: &[Backup]) -> Vec<Facts> {
         denied: backup.denied,
         is_complete: backup.is_complete(),
         precedes_drop: backup.precedes_drop,
-    };
-    all.iter().map(to_facts).collect()
+    }
 }
 
 /// Returns the unmarked backups whose successor has at most half their znodes or bytes, more denied
@@ -45,16 +48,17 @@ pub fn facts(all: &[Backup]) -> Vec<Facts> {
 pub fn before_drops(all: &[Facts], keep: usize) -> Vec<Timestamp> {
     let done: Vec<&Facts> =
         all.iter().filter(|backup| backup.state == BackupState::Done).take(keep + 1).collect();
-    let is_drop = |newer: &Facts, older: &Facts| {
-        (older.znodes > 1 && newer.znodes * 2 <= older.znodes)
-            || (older.bytes >= MIN_COMPARED_BYTES && newer.bytes * 2 <= older.bytes)
-            || newer.denied > older.denied
-            || (older.is_complete && !newer.is_complete)
-    };
-    done.windows(2)
-        .filter(|pair| !pair[1].precedes_drop && is_drop(pair[0], pair[1]))
-        .map(|pair| pair[1].at)
+    done.array_windows()
+        .filter(|[newer, older]| !older.precedes_drop && is_drop(newer, older))
+        .map(|[_, older]| older.at)
         .collect()
+}
+
+fn is_drop(newer: &Facts, older: &Facts) -> bool {
+    let lost_znodes = older.znodes > 1 && newer.znodes * 2 <= older.znodes;
+    let lost_bytes = older.bytes >= MIN_COMPARED_BYTES && newer.bytes * 2 <= older.bytes;
+    let became_incomplete = older.is_complete && !newer.is_complete;
+    lost_znodes || lost_bytes || newer.denied > older.denied || became_incomplete
 }
 
 /// Returns the backups to remove. `all` is newest first.
@@ -63,14 +67,15 @@ pub fn before_drops(all: &[Facts], keep: usize) -> Vec<Timestamp> {
 /// `keep` and the largest. If the newest complete one is in `unchecked`, also retains the newest
 /// that is known to be complete.
 pub fn expired(all: &[Facts], keep: usize, unchecked: &[Timestamp]) -> Vec<Timestamp> {
-    let done = || all.iter().filter(|backup| backup.state == BackupState::Done);
-    let Some(first_old) = done().nth(keep) else { return Vec::new() };
-    let before_drop = || done().filter(|backup| backup.precedes_drop);
-    let largest = before_drop().min_by_key(|backup| Reverse(backup.znodes));
-    let complete = || done().filter(|backup| backup.is_complete);
-    let known_complete = complete().find(|backup| !unchecked.contains(&backup.at));
+    let done = all.iter().filter(|backup| backup.state == BackupState::Done);
+    let Some(first_old) = done.clone().nth(keep) else { return Vec::new() };
+    let before_drop = done.clone().filter(|backup| backup.precedes_drop);
+    let largest = before_drop.clone().min_by_key(|backup| Reverse(backup.znodes));
+    let mut complete = done.filter(|backup| backup.is_complete);
+    let newest_complete = complete.clone().next();
+    let known_complete = complete.find(|backup| !unchecked.contains(&backup.at));
     let protected =
-        before_drop().take(keep).chain(largest).chain(complete().next()).chain(known_complete);
+        before_drop.take(keep).chain(largest).chain(newest_complete).chain(known_complete);
     let protected: Vec<Timestamp> = protected.map(|backup| backup.at).collect();
     let old = all
         .iter()

@@ -48,11 +48,12 @@ pub(super) async fn acquire(
     };
     let acquire =
         async { Some([own.acquire_owned().await.ok()?, all.clone().acquire_owned().await.ok()?]) };
-    let busy = || {
-        Error::new(
+    let permits = timeout(Duration::from_secs(WAIT_S.into()), acquire).await;
+    let Ok(Some(permits)) = permits else {
+        return Err(Error::new(
             AppError::RateLimited { wait_s: WAIT_S },
             "could not read a backup while others are being read",
-        )
+        ));
     };
-    timeout(Duration::from_secs(WAIT_S.into()), acquire).await.ok().flatten().ok_or_else(busy)
+    Ok(permits)
 }

@@ -127,11 +127,15 @@ where
             CHUNK_BYTES,
             ChannelWriter { runtime: runtime.clone(), sender, size },
         );
-        let result =
-            work(runtime, &mut writer).and_then(|result| Ok(writer.flush().map(|()| result)?));
+        let result = work(runtime, &mut writer).and_then(|value| {
+            writer.flush()?;
+            Ok(value)
+        });
         // After an error, what is still buffered must not look like the start of a result.
         let (channel, _) = writer.into_parts();
-        result.and_then(|result| Ok(channel.send(None).map(|()| result)?))
+        let value = result?;
+        channel.send(None)?;
+        Ok(value)
     });
     (content.boxed(), result)
 }

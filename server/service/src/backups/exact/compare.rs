@@ -128,26 +128,12 @@ impl Comparer {
             self.past_paths.extend(paths.iter().map(|path| self.hasher.hash_one(path.as_str())));
             let counts = &mut self.comparison;
             let compare = |index: usize, outcome| {
-                let (count, live_bytes) = match outcome {
-                    ReadOutcome::Data(live, _) if live == data[index] => (&mut counts.same, None),
-                    ReadOutcome::Data(live, _) => {
-                        (&mut counts.changed, Some(Some(size(live.as_deref()))))
-                    }
-                    ReadOutcome::Denied => (&mut counts.denied, None),
-                    ReadOutcome::NotFound | ReadOutcome::Children(_) => {
-                        (&mut counts.deleted, Some(None))
-                    }
-                };
-                *count += 1;
-                let bytes = Some(size(data[index].as_deref()));
-                Ok(live_bytes.map(|other_bytes| Difference {
-                    relative_path: paths[index].to_string(),
-                    bytes,
-                    other_bytes,
-                }))
+                Ok(compare_znode(counts, &paths[index], data[index].as_deref(), outcome))
             };
             let rows = self.session.read_each(&paths, compare).await?;
-            rows.into_iter().flatten().for_each(|row| self.add_row(row));
+            for row in rows.into_iter().flatten() {
+                self.add_row(row);
+            }
         }
         Ok(())
     }
@@ -161,12 +147,7 @@ impl Comparer {
                 Ok(None) | Err(ReadError::NoNode) => return Ok(()),
                 Err(error) => return Err(error),
             };
-            if !is_selected(root, step.path())
-                || self
-                    .past_paths
-                    .binary_search(&self.hasher.hash_one(step.path().as_str()))
-                    .is_ok()
-            {
+            if !is_selected(root, step.path()) || self.has_existed(step.path()) {
                 continue;
             }
             match step {
@@ -184,6 +165,11 @@ impl Comparer {
         }
     }
 
+    /// `past_paths` must be sorted.
+    fn has_existed(&self, path: &ZnodePath) -> bool {
+        self.past_paths.binary_search(&self.hasher.hash_one(path.as_str())).is_ok()
+    }
+
     fn add_row(&mut self, row: Difference) {
         self.comparison.rows.push(row);
         if self.comparison.rows.len() >= 2 * MAX_ROWS {
@@ -195,6 +181,34 @@ impl Comparer {
         self.comparison.rows.sort_by(|a, b| cmp_walk_order(&a.relative_path, &b.relative_path));
         self.comparison.rows.truncate(MAX_ROWS);
     }
+}
+
+/// Counts a past znode, and returns its row if the live one differs or is gone.
+fn compare_znode(
+    counts: &mut PastComparison,
+    path: &ZnodePath,
+    past: Option<&[u8]>,
+    live: ReadOutcome,
+) -> Option<Difference> {
+    let other_bytes = match live {
+        ReadOutcome::Data(live, _) if live.as_deref() == past => {
+            counts.same += 1;
+            return None;
+        }
+        ReadOutcome::Denied => {
+            counts.denied += 1;
+            return None;
+        }
+        ReadOutcome::Data(live, _) => {
+            counts.changed += 1;
+            Some(size(live.as_deref()))
+        }
+        ReadOutcome::NotFound | ReadOutcome::Children(_) => {
+            counts.deleted += 1;
+            None
+        }
+    };
+    Some(Difference { relative_path: path.to_string(), bytes: Some(size(past)), other_bytes })
 }
 
 fn size(data: Option<&[u8]>) -> u64 {

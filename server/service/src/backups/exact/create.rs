@@ -90,6 +90,10 @@ impl Failure {
     fn other(reason: impl ToString) -> Self {
         Self { reason: reason.to_string(), is_in_data: false }
     }
+
+    fn interrupted() -> Self {
+        Self::other("it was marked as interrupted")
+    }
 }
 
 impl BackupService {
@@ -268,7 +272,7 @@ impl BackupService {
         let deadline = Instant::now() + config.time_limit();
         let result = tokio::select! {
             result = timeout_at(deadline, copy) => result.unwrap_or_else(|_| Err(too_slow())),
-            () = self.report_exact_progress(name, &started, &size) => Err(Failure::other("it was marked as interrupted")),
+            () = self.report_exact_progress(name, &started, &size) => Err(Failure::interrupted()),
         };
         let backup = match &result {
             Ok((backup, _)) => backup.clone(),
@@ -278,13 +282,9 @@ impl BackupService {
                 ..started
             },
         };
-        if !self
-            .store
-            .update_exact_backup(name, &backup, self.clock.now())
-            .await
-            .map_err(Failure::other)?
-        {
-            return Err(Failure::other("it was marked as interrupted"));
+        let is_saved = self.store.update_exact_backup(name, &backup, self.clock.now()).await;
+        if !is_saved.map_err(Failure::other)? {
+            return Err(Failure::interrupted());
         }
         let (_, copied) = result.inspect_err(|failure| {
             warn!(
@@ -377,6 +377,13 @@ fn first_link(name: &EnsembleName, backup: &ExactBackup, copied: Copied) -> LogC
     }
 }
 
+/// Orders the copies of several members. The greater is the better.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    is_verified: bool,
+    zxid: Zxid,
+}
+
 struct BackupCopy<'a> {
     service: &'a BackupService,
     name: &'a EnsembleName,
@@ -398,20 +405,18 @@ impl BackupCopy<'_> {
     async fn try_members(&self, members: &[Candidate]) -> Result<(ExactBackup, Copied), Failure> {
         let mut reasons = Vec::new();
         let mut is_in_data = true;
-        let mut best: Option<((bool, Zxid), &Source)> = None;
+        let mut best: Option<(Rank, &Source)> = None;
         // Each attempt overwrites the file, so this is the best copy only if that came last.
         let mut stored = None;
         for Candidate { source: member, last_write } in members {
-            if best.is_some_and(|((is_verified, zxid), _)| is_verified && zxid >= *last_write) {
+            if best.is_some_and(|(rank, _)| rank.is_verified && rank.zxid >= *last_write) {
                 break;
             }
             stored = None;
             match self.try_member(member).await {
                 Ok((backup, copied)) => {
-                    let rank = (
-                        !backup.is_doubtful(),
-                        if self.is_before_restore() { backup.zxid } else { Zxid(0) },
-                    );
+                    let zxid = if self.is_before_restore() { backup.zxid } else { Zxid(0) };
+                    let rank = Rank { is_verified: !backup.is_doubtful(), zxid };
                     if best.is_none_or(|(best, _)| rank > best) {
                         best = Some((rank, member));
                         stored = Some((backup, copied));
@@ -444,13 +449,12 @@ impl BackupCopy<'_> {
     /// Pods are addressed by name, so they could be those of a new ensemble by now.
     fn check_ensemble(
         &self,
-        done: (ExactBackup, Copied),
+        (backup, copied): (ExactBackup, Copied),
     ) -> Result<(ExactBackup, Copied), Failure> {
-        if self.service.ownership(self.name, &done.0) != Ownership::Earlier {
-            Ok(done)
-        } else {
-            Err(Failure::other("the ensemble was deleted"))
+        if self.service.ownership(self.name, &backup) == Ownership::Earlier {
+            return Err(Failure::other("the ensemble was deleted"));
         }
+        Ok((backup, copied))
     }
 
     async fn try_member(&self, member: &Source) -> Result<(ExactBackup, Copied), WriteFailure> {

@@ -72,14 +72,12 @@ impl BackupService {
         members.sort_by_key(|member| {
             (member.state == MemberState::Leader, member.state == MemberState::Observer)
         });
-        let reported = |member: &Member| {
-            self.state
-                .update_probe(name, &member.pod, |probe| probe.conf.clone())?
-                .map(|conf| conf.directories)
-        };
         let files: Vec<MemberFiles> = members
             .iter()
-            .filter_map(|member| self.member_files(name, member, reported(member)))
+            .filter_map(|member| {
+                let conf = self.state.update_probe(name, &member.pod, |probe| probe.conf.clone());
+                self.member_files(name, member, conf.flatten().map(|conf| conf.directories))
+            })
             .collect();
         if files.is_empty() {
             return Err("the members don't report their dataDir: allow the command `conf`, or \
@@ -99,20 +97,15 @@ impl BackupService {
         reported: Option<Directories>,
     ) -> Option<MemberFiles> {
         let observed = self.state.observed(name)?;
-        let mounts = observed
-            .members
-            .iter()
-            .find(|observed| observed.pod == member.pod)
-            .map(|observed| &observed.mounts);
-        let implied = || {
-            mounts.and_then(|mounts| {
-                mounts.default_dirs.clone().or_else(|| mounts.likely_dirs.clone())
-            })
-        };
         let image = member.facts.as_ref()?.image.as_deref();
         let container =
             self.clusters.find(&name.cluster)?.container(&name.namespace, &member.pod, image);
-        Some(MemberFiles { container, directories: reported.or_else(implied)? })
+        if let Some(directories) = reported {
+            return Some(MemberFiles { container, directories });
+        }
+        let mounts = &observed.members.iter().find(|observed| observed.pod == member.pod)?.mounts;
+        let implied = mounts.default_dirs.as_ref().or(mounts.likely_dirs.as_ref())?;
+        Some(MemberFiles { container, directories: implied.clone() })
     }
 
     /// Asks a member for the last transaction that it has applied, which is committed while it
@@ -163,11 +156,10 @@ impl Volume for MemberVolume {
 
     fn read(&mut self, path: &str, first_block: u64, blocks: u64) -> io::Result<Vec<u8>> {
         let range = Range { path: path.to_owned(), first_block, blocks };
-        let task = self
-            .prefetched
-            .take()
-            .filter(|(prefetched, _)| *prefetched == range)
-            .map_or_else(|| self.spawn_read(range), |(_, task)| task);
+        let task = match self.prefetched.take() {
+            Some((prefetched, task)) if prefetched == range => task,
+            _ => self.spawn_read(range),
+        };
         self.runtime.wait(async { task.await? })
     }
 

@@ -31,7 +31,10 @@ impl BackupService {
         }
         let restore = Intent::Restore { source: source.clone(), at: self.clock.now(), zxid: None };
         let policies = self.policies.covering_policies(target).await?;
-        Ok((!is_free(&restore, &policies)).then_some(InexactReason::Restricted))
+        if !is_free(&restore, &policies) {
+            return Ok(Some(InexactReason::Restricted));
+        }
+        Ok(None)
     }
 
     /// Makes a backup, and returns its time. It has the cause of the others that Menagerie adds, so

@@ -251,15 +251,13 @@ impl BackupService {
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let stored = match Zxid::parse_hex(&query.at.to_ascii_lowercase()) {
             Some(zxid) => {
-                self.find_zxid(
-                    name,
-                    &backups,
-                    zxid,
-                    parse_time("backup", &query.backup)?.map(Timestamp::from),
-                )
-                .await?
+                let of = parse_time("backup", &query.backup)?.map(Timestamp::from);
+                self.find_zxid(name, &backups, zxid, of).await?
             }
-            None => self.find_requested_point(name, &backups, &query.at).await?.0,
+            None => {
+                let (stored, _) = self.find_requested_point(name, &backups, &query.at).await?;
+                stored
+            }
         };
         let open = self.opener(&stored).await?;
         let permit = self.acquire_read(cx).await?;
@@ -359,11 +357,12 @@ fn format_entry(entry: Acl) -> String {
 fn to_data(excerpt: &Excerpt) -> PastData {
     let Some(bytes) = excerpt.bytes else { return PastData::Null };
     // The excerpt may end within a character.
-    let cuts = if excerpt.start.len() < bytes { 0..4 } else { 0..1 };
-    match cuts
-        .into_iter()
-        .find_map(|cut| as_text(excerpt.start.get(..excerpt.start.len().checked_sub(cut)?)?))
-    {
+    let max_cut = if excerpt.start.len() < bytes { 3 } else { 0 };
+    let text = (0..=max_cut).find_map(|cut| {
+        let end = excerpt.start.len().checked_sub(cut)?;
+        as_text(&excerpt.start[..end])
+    });
+    match text {
         Some(text) => PastData::Text { start: text.to_owned(), bytes: bytes as u64 },
         None => PastData::Binary {
             hex: hex::encode(&excerpt.start[..excerpt.start.len().min(MAX_HEX_BYTES)]),

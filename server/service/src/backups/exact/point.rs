@@ -6,7 +6,7 @@ use menagerie_backup::{Error as FileError, Keys, Origin, Point, Until};
 use menagerie_core::error::{Error, Result};
 use menagerie_integrations::archive::Archive;
 use menagerie_model::{
-    EnsembleName, Member, Timestamp, Zxid,
+    EnsembleName, Timestamp, Zxid,
     actions::restore::LastWrite,
     backups::{
         BackupBlocker,
@@ -90,15 +90,13 @@ impl BackupService {
         }
         let chains = self.store.log_chains(name).await?;
         let Some((backup, chain)) = find_start(backups, &chains, at) else {
-            let is_unshipped =
-                |chain: &&LogChain| chain.covered_until < at && at <= self.clock.now();
-            let wait_s = self
-                .shipping_chain(backups, &chains)
-                .filter(is_unshipped)
-                .map(|chain| self.next_segment_s(chain));
-            return Err(blocked(wait_s.map_or(BackupBlocker::NotCovered, |wait_s| {
-                BackupBlocker::NotShippedYet { wait_s }
-            })));
+            let blocker = match self.shipping_chain(backups, &chains) {
+                Some(chain) if chain.covered_until < at && at <= self.clock.now() => {
+                    BackupBlocker::NotShippedYet { wait_s: self.next_segment_s(chain) }
+                }
+                _ => BackupBlocker::NotCovered,
+            };
+            return Err(blocked(blocker));
         };
         let mut segments = self.store.log_segments(chain.id, backup.zxid, chain.last_zxid).await?;
         segments.truncate(count_needed(&segments, Until::Time(at)));
@@ -123,12 +121,12 @@ impl BackupService {
     ) -> Result<StoredPoint> {
         let chains = self.store.log_chains(name).await?;
         let (backup, chain) = find_zxid_start(backups, &chains, zxid, of).map_err(|blocker| {
-            let unshipped = self
-                .shipping_chain(backups, &chains)
-                .filter(|chain| chain.covered_zxid() < zxid && self.has_applied(name, zxid));
-            blocked(unshipped.map_or(blocker, |chain| BackupBlocker::NotShippedYet {
-                wait_s: self.next_segment_s(chain),
-            }))
+            match self.shipping_chain(backups, &chains) {
+                Some(chain) if chain.covered_zxid() < zxid && self.has_applied(name, zxid) => {
+                    blocked(BackupBlocker::NotShippedYet { wait_s: self.next_segment_s(chain) })
+                }
+                _ => blocked(blocker),
+            }
         })?;
         let Some(chain) = chain.filter(|chain| chain.last_zxid > backup.zxid) else {
             return Ok(StoredPoint::at_backup(name, backup));
@@ -149,9 +147,9 @@ impl BackupService {
 
     /// Returns whether a member had reached this zxid at its last poll.
     fn has_applied(&self, name: &EnsembleName, zxid: Zxid) -> bool {
-        let has_reached =
-            |member: &Member| member.srvr.as_ref().is_some_and(|srvr| srvr.value.zxid >= zxid);
-        self.state.statuses.find(name).is_some_and(|row| row.status.members.iter().any(has_reached))
+        let Some(row) = self.state.statuses.find(name) else { return false };
+        let mut polls = row.status.members.iter().filter_map(|member| member.srvr.as_ref());
+        polls.any(|srvr| srvr.value.zxid >= zxid)
     }
 
     /// Finds the point that the fields of a restore's intent name.
@@ -230,10 +228,10 @@ impl BackupService {
         let chains = self.store.log_chains(name).await?;
         let (backup, chain) =
             find_latest_start(backups, &chains).ok_or_else(|| blocked(BackupBlocker::NoBackup))?;
-        Ok(chain
-            .map(|chain| chain.covered_until)
-            .filter(|until| *until > backup.cut_at)
-            .unwrap_or(backup.at))
+        match chain {
+            Some(chain) if chain.covered_until > backup.cut_at => Ok(chain.covered_until),
+            _ => Ok(backup.at),
+        }
     }
 
     pub(super) async fn opener(
@@ -306,10 +304,9 @@ pub(super) fn find_start<'a>(
 ) -> Option<(&'a ExactBackup, &'a LogChain)> {
     let mut earlier = backups.iter().filter(|backup| backup.cut_at <= at);
     earlier.find_map(|backup| {
-        Some((
-            backup,
-            chains.iter().find(|chain| at <= chain.covered_until && continues(chain, backup))?,
-        ))
+        let chain =
+            chains.iter().find(|chain| at <= chain.covered_until && continues(chain, backup))?;
+        Some((backup, chain))
     })
 }
 
@@ -329,22 +326,19 @@ fn find_zxid_start<'a>(
     });
     let mut starts = candidates.filter_map(|backup| match backup.zxid.cmp(&zxid) {
         Ordering::Equal => Some((backup, None)),
-        Ordering::Less => Some((
-            backup,
-            Some(
-                chains
-                    .iter()
-                    .find(|chain| zxid <= chain.covered_zxid() && continues(chain, backup))?,
-            ),
-        )),
+        Ordering::Less => {
+            let chain = chains
+                .iter()
+                .find(|chain| zxid <= chain.covered_zxid() && continues(chain, backup))?;
+            Some((backup, Some(chain)))
+        }
         Ordering::Greater => None,
     });
-    let start = starts.next().ok_or(BackupBlocker::NotCovered)?;
-    if starts.any(|(other, _)| other.ensemble_uid != start.0.ensemble_uid) {
-        Err(BackupBlocker::SeveralEnsembles)
-    } else {
-        Ok(start)
+    let (backup, chain) = starts.next().ok_or(BackupBlocker::NotCovered)?;
+    if starts.any(|(other, _)| other.ensemble_uid != backup.ensemble_uid) {
+        return Err(BackupBlocker::SeveralEnsembles);
     }
+    Ok((backup, chain))
 }
 
 /// Returns where a chain's period begins, which is at its oldest backup. The segments before that
@@ -356,18 +350,22 @@ pub(super) fn start_of(chain: &LogChain, backups: &[ExactBackup]) -> Option<Time
 /// Returns the whole seconds that each chain covers. A chain that covers none is listed only if it
 /// has an error to show.
 pub(super) fn ranges(backups: &[ExactBackup], chains: &[LogChain]) -> Vec<RestoreRange> {
-    let range = |chain: &LogChain| {
-        let from = start_of(chain, backups)?.plus_ms(999).floor_to_second();
-        let until = chain.covered_until.floor_to_second();
-        (from <= until || chain.error.is_some()).then(|| RestoreRange {
-            from: from.min(until),
-            until,
-            last_zxid: chain.last_zxid,
-            is_open: chain.is_open,
-            error: chain.error.clone(),
-        })
-    };
-    chains.iter().filter_map(range).collect()
+    chains.iter().filter_map(|chain| range_of(chain, backups)).collect()
+}
+
+fn range_of(chain: &LogChain, backups: &[ExactBackup]) -> Option<RestoreRange> {
+    let from = start_of(chain, backups)?.plus_ms(999).floor_to_second();
+    let until = chain.covered_until.floor_to_second();
+    if from > until && chain.error.is_none() {
+        return None;
+    }
+    Some(RestoreRange {
+        from: from.min(until),
+        until,
+        last_zxid: chain.last_zxid,
+        is_open: chain.is_open,
+        error: chain.error.clone(),
+    })
 }
 
 #[cfg(test)]

@@ -45,8 +45,8 @@ impl BackupService {
         }) {
             let is_obsolete = !chain.is_open && chain.covered_until < oldest.cut_at;
             self.store.shorten_log_chain(chain.id, oldest.at).await?;
-            self.remove_segments(chain, if is_obsolete { chain.last_zxid } else { oldest.zxid })
-                .await?;
+            let until = if is_obsolete { chain.last_zxid } else { oldest.zxid };
+            self.remove_segments(chain, until).await?;
             if is_obsolete {
                 self.store.remove_log_chain(chain.id).await?;
             }
@@ -70,12 +70,8 @@ impl BackupService {
         until: Zxid,
     ) -> Result<()> {
         for segment in self.store.log_segments(chain.id, Zxid(0), until).await? {
-            self.remove_file(&segment_key(
-                &chain.ensemble,
-                segment.shipped_at,
-                segment.is_encrypted,
-            ))
-            .await?;
+            let key = segment_key(&chain.ensemble, segment.shipped_at, segment.is_encrypted);
+            self.remove_file(&key).await?;
             self.store.remove_log_segment(chain.id, segment.last_zxid).await?;
         }
         Ok(())

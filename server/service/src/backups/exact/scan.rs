@@ -194,21 +194,24 @@ async fn stored_ensembles(archive: &dyn Archive, scope: &Scope) -> io::Result<Ve
                 None => archive.list(&key).await?.folders,
             };
             // A file system has folders of its own, such as `lost+found` and `.snapshot`.
-            let names =
-                folders.into_iter().filter(|name| !name.starts_with('.') && name != "lost+found");
-            below.extend(
-                names.map(|name| if key.is_empty() { name } else { format!("{key}/{name}") }),
-            );
+            for name in folders {
+                if name.starts_with('.') || name == "lost+found" {
+                    continue;
+                }
+                let path = if key.is_empty() { name } else { format!("{key}/{name}") };
+                below.push(path);
+            }
         }
         keys = below;
     }
     keys.sort();
-    Ok(keys
-        .iter()
-        .filter_map(
-            |key| if let Ok(Scope::Ensemble(name)) = key.parse() { Some(name) } else { None },
-        )
-        .collect())
+    let mut names = Vec::new();
+    for key in keys {
+        if let Ok(Scope::Ensemble(name)) = key.parse() {
+            names.push(name);
+        }
+    }
+    Ok(names)
 }
 
 async fn has_exact_files(archive: &dyn Archive) -> io::Result<bool> {
@@ -420,11 +423,11 @@ fn check_name(file: &str, manifest: &Manifest) -> Result<(), FileError> {
 
 /// `backups` is newest first.
 fn lacks_encryption(Segment { manifest, .. }: &Segment, backups: &[ExactBackup]) -> bool {
-    let precedes = |backup: &&ExactBackup| {
+    let previous = backups.iter().find(|backup| {
         backup.ensemble_uid == manifest.ensemble_uid && backup.at <= manifest.taken_at
-    };
-    !manifest.is_encrypted
-        && backups.iter().find(precedes).is_some_and(|backup| backup.is_encrypted)
+    });
+    let follows_encrypted = previous.is_some_and(|backup| backup.is_encrypted);
+    follows_encrypted && !manifest.is_encrypted
 }
 
 fn may_belong_to(segment: &Segment, chain: &LogChain) -> bool {
@@ -436,18 +439,19 @@ fn may_belong_to(segment: &Segment, chain: &LogChain) -> bool {
 fn link(segments: Vec<Segment>) -> Vec<Vec<Segment>> {
     let mut runs: Vec<Vec<Segment>> = Vec::new();
     for segment in segments {
-        // Two replicas can ship from the same zxid, so a segment may overlap the one before it.
-        let precedes = |last: &Segment| {
-            last.manifest.ensemble_uid == segment.manifest.ensemble_uid
-                && (last.manifest.after..=last.last_zxid).contains(&segment.manifest.after)
-        };
-        match runs.iter_mut().rfind(|run| run.last().is_some_and(precedes)) {
+        match runs.iter_mut().rfind(|run| run.last().is_some_and(|last| follows(&segment, last))) {
             Some(run) if run.last().is_some_and(|last| last.last_zxid >= segment.last_zxid) => {}
             Some(run) => run.push(segment),
             None => runs.push(vec![segment]),
         }
     }
     runs
+}
+
+/// Two replicas can ship from the same zxid, so a segment may overlap the one before it.
+fn follows(segment: &Segment, earlier: &Segment) -> bool {
+    earlier.manifest.ensemble_uid == segment.manifest.ensemble_uid
+        && (earlier.manifest.after..=earlier.last_zxid).contains(&segment.manifest.after)
 }
 
 /// Returns the chain that a run makes or extends, and for the latter the zxid at which it ended.
@@ -468,9 +472,10 @@ fn to_chain(
             && backup.ensemble_uid == *uid
             && (first.manifest.after..=last.last_zxid).contains(&backup.zxid)
     };
-    let began_at = continued
-        .map(|chain| chain.began_at)
-        .or_else(|| backups.iter().filter(leads_to_run).map(|backup| backup.at).min())?;
+    let began_at = match continued {
+        Some(chain) => chain.began_at,
+        None => backups.iter().filter(leads_to_run).map(|backup| backup.at).min()?,
+    };
     let chain = LogChain {
         id: continued.map_or(0, |chain| chain.id),
         ensemble: name.clone(),

@@ -119,12 +119,10 @@ impl BackupService {
         // All have the same files, and their pods the same template.
         let judge = members.first().ok_or_else(|| Error::internal("no member is held"))?;
         let pod = judge.files.container.pod.clone();
-        let message = match judge
-            .files
-            .load()
-            .await
-            .map_err(|error| Error::internal("could not load the files").with_source(error))?
-        {
+        let loaded = judge.files.load().await;
+        let loaded = loaded
+            .map_err(|error| Error::internal("could not load the files").with_source(error))?;
+        let message = match loaded {
             LoadResult::Loaded { zxid, znodes }
                 if (zxid, znodes) == (unpacked.zxid, unpacked.znodes) =>
             {
@@ -191,13 +189,9 @@ impl BackupService {
         let actual = blocking::run(move |runtime| {
             fingerprint_snapshot(&mut member.into_volume(runtime), &file)
         });
-        let open = self
-            .opener(
-                &self
-                    .find_planned_point(name, intent, Zxid(u64::from(staged.epoch()) << 32))
-                    .await?,
-            )
-            .await?;
+        let epoch_start = Zxid(u64::from(staged.epoch()) << 32);
+        let point = self.find_planned_point(name, intent, epoch_start).await?;
+        let open = self.opener(&point).await?;
         let now = self.clock.now();
         let expected = self.replay(move |runtime| {
             let mut point = open(&runtime);

@@ -8,7 +8,6 @@ use std::{io, time::Duration};
 use menagerie_backup::{Surroundings, Until, read_surroundings};
 use menagerie_core::error::Result;
 use menagerie_model::{Zxid, actions::restore::RestoreFact, backups::BackupBlocker};
-use menagerie_store::{LogChain, LogSegment};
 use tokio::time::timeout;
 use tracing::warn;
 
@@ -47,12 +46,13 @@ impl BackupService {
         // No segment has the transactions before a chain's first backup.
         let begins_at_backup = first == 0
             && segments.first().is_some_and(|segment| segment.last_zxid > point.backup.zxid);
-        let backup = begins_at_backup.then(|| backup_key(&point.name, &point.backup));
-        let key = |segment: &LogSegment| {
-            segment_key(&point.name, segment.shipped_at, segment.is_encrypted)
-        };
-        let files: Vec<String> =
-            backup.into_iter().chain(segments.iter().take(next + 1).skip(first).map(key)).collect();
+        let mut files = Vec::new();
+        if begins_at_backup {
+            files.push(backup_key(&point.name, &point.backup));
+        }
+        for segment in segments.iter().take(next + 1).skip(first) {
+            files.push(segment_key(&point.name, segment.shipped_at, segment.is_encrypted));
+        }
         let (archive, keys) = self.exact_store().await?;
         let read = blocking::run(move |runtime| {
             read_surroundings(&runtime.open_series(&archive, files), &keys, until)
@@ -76,22 +76,23 @@ impl BackupService {
                 .filter(|last| last.zxid == zxid)
                 .ok_or_else(|| blocked(BackupBlocker::NotCovered))?;
         }
-        let series = divided.map(|series| {
+        let mut facts = Vec::new();
+        if let Some(series) = divided {
             let is_beginning_seen =
-                !may_begin_earlier || first == 0 && series.before >= point.backup.zxid;
-            RestoreFact::WithinSeries {
+                !may_begin_earlier || (first == 0 && series.before >= point.backup.zxid);
+            facts.push(RestoreFact::WithinSeries {
                 session: series.session,
                 before: is_beginning_seen.then_some(series.before),
-            }
-        });
+            });
+        }
         let has_earlier_segment = matches!(
             until,
             Until::Time(at) if segments.iter().skip(next).any(|segment| segment.first_at < at)
         );
-        Ok(series
-            .into_iter()
-            .chain((has_earlier_times || has_earlier_segment).then_some(RestoreFact::ClockWentBack))
-            .collect())
+        if has_earlier_times || has_earlier_segment {
+            facts.push(RestoreFact::ClockWentBack);
+        }
+        Ok(facts)
     }
 
     /// Returns the chain that leads to the point, or that continues it if it is a backup.
@@ -100,9 +101,9 @@ impl BackupService {
             return Ok(point.chain);
         }
         let chains = self.store.log_chains(&point.name).await?;
-        let follows = |chain: &&LogChain| {
+        let following = chains.iter().find(|chain| {
             continues(chain, &point.backup) && chain.covered_until > point.backup.cut_at
-        };
-        Ok(chains.iter().find(follows).map(|chain| chain.id))
+        });
+        Ok(following.map(|chain| chain.id))
     }
 }

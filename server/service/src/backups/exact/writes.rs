@@ -153,14 +153,13 @@ impl BackupService {
         for (id, (_, count)) in ids.into_iter().zip(sessions) {
             let main_client = known.remove(&id);
             let source = source_of(id, main_client.as_ref());
-            let first = || Writer {
-                source: source.clone(),
+            let writer = writers.entry(source.clone()).or_insert_with(|| Writer {
+                source,
                 count: WriteCount::default(),
                 sessions: 0,
                 main_session: format_session_id(id),
                 main_client,
-            };
-            let writer = writers.entry(source.clone()).or_insert_with(first);
+            });
             writer.count += count;
             writer.sessions += 1;
         }
@@ -172,18 +171,18 @@ impl BackupService {
 }
 
 fn source_of(session: i64, client: Option<&KnownClient>) -> WriteSource {
-    let Some(client) = client else {
-        return if session == 0 { WriteSource::ZooKeeper } else { WriteSource::Unseen };
+    let client = match client {
+        Some(client) => client,
+        None if session == 0 => return WriteSource::ZooKeeper,
+        None => return WriteSource::Unseen,
     };
-    let workload = client
-        .pod
-        .as_ref()
-        .and_then(|pod| Some(format!("{}/{}", pod.namespace, pod.workload.as_ref()?)));
-    WriteSource::Client(if client.is_own {
-        client.name()
-    } else {
-        workload.unwrap_or_else(|| client.name())
-    })
+    if !client.is_own
+        && let Some(pod) = &client.pod
+        && let Some(workload) = &pod.workload
+    {
+        return WriteSource::Client(format!("{}/{workload}", pod.namespace));
+    }
+    WriteSource::Client(client.name())
 }
 
 /// Returns the parts of `scope` at and below `path`.
@@ -197,25 +196,27 @@ fn narrow(scope: &[ZnodePath], path: &ZnodePath) -> Vec<ZnodePath> {
 /// Returns whole seconds, of which the last has passed.
 fn parse_period(query: &WritesQuery, now: Timestamp) -> Result<Range<Timestamp>> {
     let now = now.floor_to_second();
-    let parse = |field: &str, text: &str, default: Timestamp| {
-        if text.trim().is_empty() {
-            return Ok(default);
-        }
-        let ago = parse_age(text)
-            .map(|seconds| now.plus_ms(-1_000 * i64::from(seconds)).max(Timestamp::from_ms(0)));
-        let at = ago.or_else(|| {
-            TypedTime::parse(text).map(|time| Timestamp::from(time.at).floor_to_second())
-        });
-        at.ok_or_else(|| {
-            bad_parameter(field, "Expected a time like 2026-12-25T03:10:00Z, or an age like 12h.")
-        })
-    };
-    let to = parse("to", &query.to, now)?.min(now);
-    let from = parse("from", &query.from, to.plus_ms(-HOUR))?;
+    let to = parse_bound("to", &query.to, now)?.unwrap_or(now).min(now);
+    let from = parse_bound("from", &query.from, now)?.unwrap_or(to.plus_ms(-HOUR));
     if from >= to {
         return Err(bad_parameter("from", "Expected a time in the past, and before the end."));
     }
     Ok(from..to)
+}
+
+/// Parses an age or a time. Returns `None` for a blank text.
+fn parse_bound(field: &str, text: &str, now: Timestamp) -> Result<Option<Timestamp>> {
+    if text.trim().is_empty() {
+        return Ok(None);
+    }
+    if let Some(seconds) = parse_age(text) {
+        let at = now.plus_ms(-1_000 * i64::from(seconds));
+        return Ok(Some(at.max(Timestamp::from_ms(0))));
+    }
+    let time = TypedTime::parse(text).ok_or_else(|| {
+        bad_parameter(field, "Expected a time like 2026-12-25T03:10:00Z, or an age like 12h.")
+    })?;
+    Ok(Some(Timestamp::from(time.at).floor_to_second()))
 }
 
 #[cfg(test)]

@@ -22,7 +22,7 @@ use crate::{
         BackupService,
         file::{RecordReader, unreadable},
     },
-    znodes::{Record, RestoreTarget, is_client_znode, substitute_hidden_digests},
+    znodes::{Record, RestoreTarget, ZnodeService, is_client_znode, substitute_hidden_digests},
 };
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
@@ -68,14 +68,7 @@ pub(crate) async fn run(
     if let Err(error) = passes.create(&mut target).await {
         // A restore that wrote nothing must not be resumable: any znodes that the next attempt
         // finds belong to clients.
-        if !target.may_have_written()
-            || service
-                .znodes
-                .is_empty(cx, &into)
-                .await
-                .ok_or_debug("could not check whether the target of a restore is empty")
-                .unwrap_or(false)
-        {
+        if !target.may_have_written() || is_known_empty(&service.znodes, cx, &into).await {
             passes.restore.target_uid = None;
         }
         return Err(error);
@@ -86,15 +79,14 @@ pub(crate) async fn run(
     let is_compared = |attempt: &Restore| attempt.same + attempt.different == znodes;
     let last_effective =
         attempts.iter().find(|attempt| attempt.written > 0 || is_compared(attempt));
-    match last_effective
-        .filter(|attempt| needs_login && passes.restore.written == 0 && is_compared(attempt))
-    {
-        Some(compared) => {
+    let is_reusable = needs_login && passes.restore.written == 0;
+    match last_effective {
+        Some(compared) if is_reusable && is_compared(compared) => {
             passes.restore.same = compared.same;
             passes.restore.different = compared.different;
             passes.restore.gaps = compared.gaps.clone();
         }
-        None => passes.compare(&mut target).await?,
+        _ => passes.compare(&mut target).await?,
     }
 
     // A quota within a chroot would replace the tenant's own.
@@ -122,6 +114,11 @@ pub(crate) async fn run(
         }
     }
     Ok(())
+}
+
+async fn is_known_empty(znodes: &ZnodeService, cx: &RequestContext, target: &EnsembleName) -> bool {
+    let is_empty = znodes.is_empty(cx, target).await;
+    is_empty.ok_or_debug("could not check whether the target of a restore is empty") == Some(true)
 }
 
 struct Passes<'a> {
@@ -243,9 +240,8 @@ impl Passes<'_> {
     fn replace_tenant_user(&mut self, records: &mut [Record]) {
         let Some(tenant) = self.service.lookup.tenant_of(&self.restore.into) else { return };
         if let Some(root) = records.first().filter(|record| is_root(record)) {
-            let is_owner =
-                |entry: &&Acl| entry.scheme == "sasl" && entry.admin && is_tenant_user(&entry.id);
-            self.earlier_user = root.acl.iter().rfind(is_owner).map(|entry| entry.id.clone());
+            let owner = root.acl.iter().rfind(|entry| is_tenant_owner(entry));
+            self.earlier_user = owner.map(|entry| entry.id.clone());
         }
         for entry in records.iter_mut().flat_map(|record| &mut record.acl) {
             if entry.scheme == "sasl" && Some(&entry.id) == self.earlier_user.as_ref() {
@@ -333,4 +329,8 @@ fn is_chroot(name: &EnsembleName) -> bool {
         EnsembleKind::Tenant => true,
         EnsembleKind::Kubernetes | EnsembleKind::ByAddress => false,
     }
+}
+
+fn is_tenant_owner(entry: &Acl) -> bool {
+    entry.scheme == "sasl" && entry.admin && is_tenant_user(&entry.id)
 }

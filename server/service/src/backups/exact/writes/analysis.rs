@@ -67,7 +67,7 @@ pub struct Progress {
 impl Progress {
     /// Returns `None` once the analysis has finished.
     pub fn read_until(&self) -> Option<Timestamp> {
-        self.finished_at.is_none().then_some(self.reached)
+        if self.finished_at.is_some() { None } else { Some(self.reached) }
     }
 }
 
@@ -117,8 +117,9 @@ impl Analysis {
 
 impl Analyses {
     fn remove(all: &mut Vec<Arc<Analysis>>, is_dropped: impl Fn(&Analysis) -> bool) {
-        all.extract_if(.., |analysis| is_dropped(analysis))
-            .for_each(|analysis| analysis.cancel.cancel());
+        for analysis in all.extract_if(.., |analysis| is_dropped(analysis)) {
+            analysis.cancel.cancel();
+        }
     }
 }
 

@@ -74,33 +74,25 @@ impl BackupService {
         name: &EnsembleName,
     ) -> Result<Option<HashMap<i64, f64>>> {
         let uid = self.lookup.status_of(name)?.uid.clone();
-        let shipped = if self.ships_logs(name) {
-            self.shipped_periods(name, &uid).await?.pop()
-        } else {
-            None
-        };
-        let Some(Shipped { chain, period }) = shipped
-            .filter(|shipped| shipped.period.end.plus_ms(MAX_RECENT_AGE_MS) > self.clock.now())
-        else {
+        if !self.ships_logs(name) {
+            return Ok(None);
+        }
+        let Some(Shipped { chain, period }) = self.shipped_periods(name, &uid).await?.pop() else {
             return Ok(None);
         };
+        if period.end.plus_ms(MAX_RECENT_AGE_MS) <= self.clock.now() {
+            return Ok(None);
+        }
         let minute = period.start.max(period.end.plus_ms(-MINUTE))..period.end;
         let per_write = 1_000.0 / (minute.end.ms() - minute.start.ms()) as f64;
         let counted = minute.clone();
         let count = move |rates: &mut HashMap<i64, f64>, transaction: &Transaction| {
-            let is_write = |change: &&Change| {
-                !matches!(
-                    change,
-                    Change::Check { .. }
-                        | Change::CreateSession { .. }
-                        | Change::CloseSession { .. }
-                )
-            };
             if counted.contains(&Timestamp::from_ms(transaction.time_ms))
                 && rates.len() < MAX_RECENT_SESSIONS
             {
-                *rates.entry(transaction.session.0.cast_signed()).or_default() +=
-                    per_write * transaction.changes.iter().filter(is_write).count() as f64;
+                let writes = transaction.changes.iter().filter(|change| is_write(change)).count();
+                let session = transaction.session.0.cast_signed();
+                *rates.entry(session).or_default() += per_write * writes as f64;
             }
         };
         let rates = self.read_shipped(&chain, minute, HashMap::new(), count).await?;
@@ -110,12 +102,14 @@ impl BackupService {
     /// Oldest first.
     async fn shipped_periods(&self, name: &EnsembleName, uid: &Uid) -> Result<Vec<Shipped>> {
         let backups = self.store.exact_backups(name).await?;
-        let to_shipped = |chain: LogChain| {
-            let period = start_of(&chain, &backups)?..chain.covered_until;
-            (chain.ensemble_uid == *uid && !period.is_empty()).then_some(Shipped { chain, period })
-        };
-        let mut shipped: Vec<Shipped> =
-            self.store.log_chains(name).await?.into_iter().filter_map(to_shipped).collect();
+        let mut shipped = Vec::new();
+        for chain in self.store.log_chains(name).await? {
+            let Some(start) = start_of(&chain, &backups) else { continue };
+            let period = start..chain.covered_until;
+            if chain.ensemble_uid == *uid && !period.is_empty() {
+                shipped.push(Shipped { chain, period });
+            }
+        }
         shipped.sort_by_key(|shipped| shipped.period.start);
         Ok(shipped)
     }
@@ -173,9 +167,10 @@ impl BackupService {
                 })
             });
             if let Some(skipped) = read.await.ok_or_warn("could not read a member's logs") {
-                return skipped.into_iter().for_each(|gap| {
-                    analysis.add_gap(gap.start.max(begins_at)..gap.end, GapCause::NoLog)
-                });
+                for gap in skipped {
+                    analysis.add_gap(gap.start.max(begins_at)..gap.end, GapCause::NoLog);
+                }
+                return;
             }
             period.start = analysis.progress.lock().reached.clamp(begins_at, period.end);
             cause = GapCause::Unreadable;
@@ -208,4 +203,11 @@ async fn take_longest(
         }
     }
     longest.map(|(index, span)| (members.remove(index), span))
+}
+
+fn is_write(change: &Change) -> bool {
+    !matches!(
+        change,
+        Change::Check { .. } | Change::CreateSession { .. } | Change::CloseSession { .. }
+    )
 }
