@@ -219,16 +219,16 @@ impl SessionService {
     ) -> Vec<&'a EncryptedCredential> {
         let has_super =
             self.state.observed(name).is_some_and(|observed| observed.super_secret.is_some());
-        let is_known = |credential: &Credential| {
-            has_super
-                || credential.scheme != Scheme::Super
-                || self.is_platform_user(name, credential)
-        };
-        let applies = |credential: &Credential| {
-            credential.applies_to(rights, name, path) && is_known(credential)
-        };
-        let mut selected: Vec<&EncryptedCredential> =
-            usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
+        let mut selected: Vec<&EncryptedCredential> = usable
+            .iter()
+            .filter(|encrypted| encrypted.credential.applies_to(rights, name, path))
+            .collect();
+        if !has_super {
+            selected.retain(|encrypted| {
+                let credential = &encrypted.credential;
+                credential.scheme != Scheme::Super || self.is_platform_user(name, credential)
+            });
+        }
         // A session supports one SASL identity and one client certificate. Use those with the
         // narrowest scope.
         for scheme in [Scheme::Sasl, Scheme::Tls] {
@@ -348,12 +348,14 @@ impl SessionService {
 
     /// Lists the sessions that this replica has used lately, but for the brief ones.
     pub(crate) fn own_sessions(&self, name: &EnsembleName) -> Vec<i64> {
-        self.own_sessions
-            .pooled
-            .iter()
-            .filter(|(key, ())| key.0 == *name)
-            .map(|(key, ())| key.1)
-            .collect()
+        let mut ids = Vec::new();
+        for (key, ()) in self.own_sessions.pooled.iter() {
+            let (ensemble, id) = &*key;
+            if ensemble == name {
+                ids.push(*id);
+            }
+        }
+        ids
     }
 
     /// Labels a session that ends within seconds.
@@ -373,12 +375,12 @@ impl SessionService {
     ) -> Vec<String> {
         let credentials =
             self.access.usable_credentials(name).into_iter().map(|encrypted| encrypted.credential);
-        let is_wider = |credential: &Credential| {
-            credential.scheme == Scheme::Digest
-                && !matches!(credential.scope, Scope::Ensemble(_))
-                && !rights.may_within(Verb::ZnodeWrite, &credential.scope)
-        };
-        credentials.filter(is_wider).map(|credential| credential.user).collect()
+        credentials
+            .filter(|credential| credential.scheme == Scheme::Digest)
+            .filter(|credential| !matches!(credential.scope, Scope::Ensemble(_)))
+            .filter(|credential| !rights.may_within(Verb::ZnodeWrite, &credential.scope))
+            .map(|credential| credential.user)
+            .collect()
     }
 
     /// Returns the caller's credentials that an AdminServer accepts.
@@ -388,12 +390,13 @@ impl SessionService {
         name: &EnsembleName,
     ) -> Vec<(Credential, SecretString)> {
         let usable = self.access.usable_credentials(name);
-        let applies = |credential: &Credential| {
-            credential.applies_to(rights, name, &ZnodePath::root())
-                && matches!(credential.scheme, Scheme::Digest | Scheme::Super)
-        };
-        let selected: Vec<&EncryptedCredential> =
-            usable.iter().filter(|encrypted| applies(&encrypted.credential)).collect();
+        let selected: Vec<&EncryptedCredential> = usable
+            .iter()
+            .filter(|encrypted| encrypted.credential.applies_to(rights, name, &ZnodePath::root()))
+            .filter(|encrypted| {
+                matches!(encrypted.credential.scheme, Scheme::Digest | Scheme::Super)
+            })
+            .collect();
         self.logins(name, &selected).await
     }
 
@@ -470,12 +473,11 @@ impl SessionService {
             login::first_accepts_sasl(hosts, &live.user, &live.password),
         )
         .await;
-        (result != Ok(Some(false))).then(|| {
-            (
-                Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() },
-                live.password,
-            )
-        })
+        if result == Ok(Some(false)) {
+            return None;
+        }
+        let credential = Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() };
+        Some((credential, live.password))
     }
 
     async fn super_password(&self, name: &EnsembleName) -> Option<SecretString> {
@@ -544,10 +546,9 @@ impl SessionService {
             for member in &members {
                 let access = secured.for_pod(&member.pod);
                 let transport = transport.clone().or(access.transport);
-                if access.has_tls
-                    && transport.is_none()
-                    && (tls_policy.has_passwords || access.sasl.is_some())
-                {
+                let avoids_tls = access.has_tls && transport.is_none();
+                let sends_password = tls_policy.has_passwords || access.sasl.is_some();
+                if avoids_tls && sends_password {
                     continue;
                 }
                 if let Some((host, endpoint)) = self.resolve_host(name, member, transport).await {
@@ -573,8 +574,10 @@ impl SessionService {
     ) -> Option<(Host, MemberEndpoint)> {
         let observed = self.state.observed(name)?;
         let uses_tls = transport.is_some();
-        let (port, tls) =
-            transport.map_or((observed.client_port, None), |(port, tls)| (port, Some(tls)));
+        let (port, tls) = match transport {
+            Some((port, tls)) => (port, Some(tls)),
+            None => (observed.client_port, None),
+        };
         let endpoint = match &observed.addresses {
             Some(addresses) => {
                 addresses::open_endpoint(name, addresses.member(&member.pod)?, tls).await?

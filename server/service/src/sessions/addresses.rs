@@ -31,10 +31,15 @@ impl SessionService {
             .await
             .pop()
             .map(|(credential, password)| SaslLogin { user: credential.user, password });
-        let with_login =
-            if sasl.is_some() { visit(&Host { sasl, ..host.clone() }).await } else { None };
+        let with_login = match sasl {
+            Some(_) => visit(&Host { sasl, ..host.clone() }).await,
+            None => None,
+        };
         // The login may be meant for other ensembles of its scope.
-        let visited = if with_login.is_some() { with_login } else { visit(&host).await }?;
+        let visited = match with_login {
+            Some(visited) => visited,
+            None => visit(&host).await?,
+        };
         self.add_brief_session(name, visited.session).await;
         Some(visited)
     }
@@ -51,16 +56,17 @@ impl SessionService {
     /// server grants a session.
     pub async fn check_quorum(
         &self,
-        known: (&EnsembleAddress, &[Endpoint]),
-        candidates: (&EnsembleAddress, &[Endpoint]),
+        (known_address, known): (&EnsembleAddress, &[Endpoint]),
+        (candidate_address, candidates): (&EnsembleAddress, &[Endpoint]),
     ) -> Option<HashMap<String, bool>> {
-        let (candidates, _candidate_routes) = self.open_addresses(candidates.0, candidates.1).await;
+        let (candidates, _candidate_routes) =
+            self.open_addresses(candidate_address, candidates).await;
         if candidates.is_empty() {
             return Some(HashMap::new());
         }
-        let (hosts, _routes) = self.open_addresses(known.0, known.1).await;
+        let (hosts, _routes) = self.open_addresses(known_address, known).await;
         let check = Box::pin(visit::check_quorum(&hosts, &candidates)).await?;
-        self.add_brief_session(&known.0.name, check.session).await;
+        self.add_brief_session(&known_address.name, check.session).await;
         Some(check.is_shared)
     }
 

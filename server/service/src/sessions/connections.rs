@@ -11,7 +11,9 @@ use super::SessionService;
 
 /// The connections of the open sessions, by ensemble.
 #[derive(Default)]
-pub(super) struct AddressConnections(Mutex<HashMap<EnsembleName, Vec<OpenConnection>>>);
+pub(super) struct AddressConnections {
+    by_ensemble: Mutex<HashMap<EnsembleName, Vec<OpenConnection>>>,
+}
 
 struct OpenConnection {
     /// The ensemble for which it was opened.
@@ -37,7 +39,7 @@ impl SessionService {
             .filter(|endpoint| endpoint.label == session.pod)
             .find_map(|endpoint| endpoint.address());
         let connection = session.connection();
-        let mut by_ensemble = self.address_connections.0.lock();
+        let mut by_ensemble = self.address_connections.by_ensemble.lock();
         let open = by_ensemble.entry(name.clone()).or_default();
         if open.iter().any(|other| other.connection == connection) {
             return;
@@ -49,7 +51,7 @@ impl SessionService {
 
     /// Cuts the connections to every address that the fleet state no longer has for this ensemble.
     pub fn cut_stale_connections(&self, name: &EnsembleName) {
-        let mut by_ensemble = self.address_connections.0.lock();
+        let mut by_ensemble = self.address_connections.by_ensemble.lock();
         let Some(open) = by_ensemble.get_mut(name) else { return };
         let observed = self.state.observed(name);
         let uid = observed.as_ref().map(|observed| &observed.uid);

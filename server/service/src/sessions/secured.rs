@@ -76,19 +76,7 @@ impl SessionService {
     /// Returns the members of a tenant's shared ensemble, with the tenant's login. Without that
     /// login, there are none.
     pub(super) async fn tenant_hosts(&self, tenant: &Tenant) -> Hosts {
-        let login = async {
-            let host =
-                self.state.observed(&tenant.host).filter(|host| host.uid == tenant.host_uid)?;
-            let generation = host.startup.security.as_ref()?.usable_password(&tenant.user)?;
-            sasl_login(
-                &*self.clusters.find(&tenant.host.cluster)?,
-                &tenant.host,
-                &tenant.user,
-                generation,
-            )
-            .await
-        };
-        let Some(login) = login.await else {
+        let Some(login) = self.tenant_login(tenant).await else {
             return Hosts { hosts: Vec::new(), resources: Box::new(()) };
         };
         let mut hosts = self.hosts_for_passwords(&tenant.host).await;
@@ -96,6 +84,13 @@ impl SessionService {
             host.sasl = Some(login.clone());
         }
         hosts
+    }
+
+    async fn tenant_login(&self, tenant: &Tenant) -> Option<SaslLogin> {
+        let host = self.state.observed(&tenant.host).filter(|host| host.uid == tenant.host_uid)?;
+        let generation = host.startup.security.as_ref()?.usable_password(&tenant.user)?;
+        let cluster = self.clusters.find(&tenant.host.cluster)?;
+        sasl_login(&cluster, &tenant.host, &tenant.user, generation).await
     }
 
     /// Returns the TLS port and its CA, if Menagerie has given the ensemble TLS.

@@ -41,16 +41,24 @@ impl TlsPolicy {
     /// A session with passwords never falls back to plaintext, or an attacker who disrupts TLS
     /// could read them.
     pub(super) fn transports(&self) -> Vec<Option<(u16, Tls)>> {
-        let plain = (!(self.is_required || self.is_used() && self.has_passwords)).then_some(None);
-        self.endpoint.clone().map(Some).into_iter().chain(plain).collect()
+        let mut transports = Vec::new();
+        if self.is_used() {
+            transports.push(self.endpoint.clone());
+        }
+        let protects_passwords = self.is_used() && self.has_passwords;
+        if !self.is_required && !protects_passwords {
+            transports.push(None);
+        }
+        transports
     }
 
     /// Returns why the TLS connection failed, if it did.
     pub(super) fn error(&self) -> Option<TlsError> {
-        let failure = self.endpoint.as_ref().and_then(|(_, tls)| tls.last_error());
-        failure
-            .and_then(|error| certificates::classify_error(&error))
-            .or((self.is_required && self.endpoint.is_none()).then_some(TlsError::NoCertificates))
+        match &self.endpoint {
+            Some((_, tls)) => certificates::classify_error(&tls.last_error()?),
+            None if self.is_required => Some(TlsError::NoCertificates),
+            None => None,
+        }
     }
 }
 
@@ -62,9 +70,9 @@ impl SessionService {
     ) -> TlsPolicy {
         let Some(observed) = self.state.observed(name) else { return TlsPolicy::default() };
         let row = self.state.statuses.find(name);
-        let members = || row.iter().flat_map(|row| &row.status.members);
+        let mut members = row.iter().flat_map(|row| &row.status.members);
         let is_required = self.requires_tls(name);
-        let found_port = members()
+        let found_port = members
             .find_map(|member| self.state.tls_port(name, &member.pod, &member.facts.as_ref()?.uid));
         let encrypted =
             credentials.iter().find(|encrypted| encrypted.credential.scheme == Scheme::Tls);
@@ -72,18 +80,14 @@ impl SessionService {
             encrypted.and_then(|encrypted| self.access.credentials().password(encrypted));
         let certificates =
             certificates.and_then(|text| Certificates::parse(text.expose_secret()).ok());
-        let secure_port = if certificates
-            .as_ref()
-            .is_some_and(|certificates| certificates.has_client_certificate)
-        {
+        let has_client_certificate =
+            certificates.as_ref().is_some_and(|certificates| certificates.has_client_certificate);
+        let port = if is_required {
+            Some(found_port.unwrap_or(observed.client_port))
+        } else if has_client_certificate {
             observed.startup.secure_port
         } else {
             None
-        };
-        let port = if is_required {
-            Some(found_port.unwrap_or(observed.client_port))
-        } else {
-            secure_port
         };
         let has_passwords =
             credentials.iter().any(|encrypted| encrypted.credential.scheme != Scheme::Tls);
@@ -111,9 +115,9 @@ impl SessionService {
     /// so it doesn't matter which users they are for.
     pub fn certificates_for_polls(&self, name: &EnsembleName) -> Option<Arc<ClientConfig>> {
         let usable = self.access.usable_credentials(name);
-        let text = self.access.credentials().password(
-            usable.iter().rfind(|encrypted| encrypted.credential.scheme == Scheme::Tls)?,
-        )?;
+        let narrowest =
+            usable.iter().rfind(|encrypted| encrypted.credential.scheme == Scheme::Tls)?;
+        let text = self.access.credentials().password(narrowest)?;
         Certificates::parse(text.expose_secret()).ok().map(|certificates| certificates.config)
     }
 
