@@ -350,18 +350,19 @@ impl MoveService {
         let has_copy = matches!(state.stage, MoveStage::Switching | MoveStage::Done);
         let may_connect = has_copy && cx.rights().may(Verb::View, &state.target);
         let connect_string =
-            may_connect.then(|| self.connect_string(&state, &target_uid)).flatten();
+            if may_connect { self.connect_string(&state, &target_uid) } else { None };
         // Only a copy needs these, and the page polls.
         let state = Move { checksums: Vec::new(), own_writes: None, source_mark: None, ..state };
         MoveStatus { state, progress, connected: None, connect_string }
     }
 
     fn connect_string(&self, state: &Move, target_uid: &Uid) -> Option<String> {
-        let [source, target] = [&state.source, &state.target]
-            .map(|name| self.state.statuses.find(name).map(|row| row.status));
-        let endpoint =
-            target.filter(|target| target.uid == *target_uid)?.client_endpoint.clone()?;
-        Some(endpoint + source?.chroot().unwrap_or_default())
+        let source = self.state.statuses.find(&state.source)?.status;
+        let target = self.state.statuses.find(&state.target)?.status;
+        if target.uid != *target_uid {
+            return None;
+        }
+        Some(target.client_endpoint.clone()? + source.chroot().unwrap_or_default())
     }
 }
 
@@ -373,7 +374,7 @@ const fn to_target_mark(mark: &Mark, method: MoveMethod) -> TargetMark {
     } else {
         mark.digest
     };
-    TargetMark { newest_write: mark.newest_write.0, digest }
+    TargetMark { newest_write: mark.newest_write, digest }
 }
 
 fn blocked(blocker: MoveBlocker) -> Error {

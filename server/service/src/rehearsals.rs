@@ -37,7 +37,7 @@ use menagerie_store::{
     AuditIntent, RehearsalOwner, Store, StoredRehearsal, StoredRehearsalSchedule,
 };
 use menagerie_view::backups::rehearsal::{self, RehearsalForm, Rehearsals};
-use serde_json::json;
+use serde_json::{Value, json};
 use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
@@ -88,12 +88,15 @@ impl RehearsalService {
             self.store.find_rehearsal_schedule(&uid)
         )?;
         let rights = cx.rights();
-        let to_visible =
-            |StoredRehearsal { rehearsal, .. }| match rights.may(Verb::View, &rehearsal.target) {
-                true => rehearsal,
-                false => Rehearsal { operation: None, failure: None, delay: None, ..rehearsal },
-            };
-        Ok(Rehearsals { schedule, all: stored.into_iter().map(to_visible).collect() })
+        let mut all = Vec::new();
+        for StoredRehearsal { rehearsal, .. } in stored {
+            if rights.may(Verb::View, &rehearsal.target) {
+                all.push(rehearsal);
+            } else {
+                all.push(Rehearsal { operation: None, failure: None, delay: None, ..rehearsal });
+            }
+        }
+        Ok(Rehearsals { schedule, all })
     }
 
     /// Begins a rehearsal in `namespace`, or in the ensemble's own if that is empty.
@@ -110,10 +113,10 @@ impl RehearsalService {
         }
         let new = self.new_rehearsal(owner, cx.actor.clone(), target);
         let intent = AuditIntent::new(cx, AuditAction::Rehearse, self.clock.now());
-        match self.store.begin_rehearsal(&new, None, &describe(intent, &new)).await? {
-            true => Ok(new.rehearsal),
-            false => Err(blocked(BackupBlocker::RehearsalRunning)),
+        if !self.store.begin_rehearsal(&new, None, &describe(intent, &new)).await? {
+            return Err(blocked(BackupBlocker::RehearsalRunning));
         }
+        Ok(new.rehearsal)
     }
 
     /// Sets the schedule, or removes it if the form has no interval. The next rehearsal is due one
@@ -138,12 +141,6 @@ impl RehearsalService {
             schedule =
                 Some(RehearsalSchedule { every_days, namespace, set_by: cx.actor.clone(), due_at });
         }
-        let audit_state = |schedule: &RehearsalSchedule| {
-            json!({
-                "every_days": schedule.every_days,
-                "namespace": schedule.namespace,
-            })
-        };
         let intent = AuditIntent::new(cx, AuditAction::SetRehearsalSchedule, now)
             .with_ensemble(name)
             .with_change(
@@ -245,9 +242,10 @@ impl RehearsalService {
         if !self.backups.has_exact_backups(name) {
             return Err(blocked(BackupBlocker::ExactOff));
         }
-        let namespace = Some(namespace.trim())
-            .filter(|namespace| !namespace.is_empty())
-            .unwrap_or(&name.namespace);
+        let namespace = match namespace.trim() {
+            "" => name.namespace.as_str(),
+            namespace => namespace,
+        };
         check_label(namespace, MAX_LABEL_LEN)
             .map_err(|error| invalid(Field::Namespace, FieldError::Label(error)))?;
         let target = temporary_ensemble(name, namespace);
@@ -319,4 +317,8 @@ fn describe(intent: AuditIntent, new: &StoredRehearsal) -> AuditIntent {
     let details =
         json!({ "into": new.rehearsal.target.to_string(), "as": new.rehearsal.requested_by });
     intent.with_ensemble(&new.owner.ensemble).with_change(None, Some(details))
+}
+
+fn audit_state(schedule: &RehearsalSchedule) -> Value {
+    json!({ "every_days": schedule.every_days, "namespace": schedule.namespace })
 }

@@ -45,7 +45,10 @@ impl Change<'_> {
         let intent = AuditIntent::new(cx, self.action, now)
             .with_reason(self.reason)
             .with_change(None, Some(self.details.clone()));
-        self.ensemble.map_or(intent.clone(), |ensemble| intent.with_ensemble(ensemble))
+        match self.ensemble {
+            Some(ensemble) => intent.with_ensemble(ensemble),
+            None => intent,
+        }
     }
 }
 
@@ -77,11 +80,8 @@ impl AuditService {
         result: Result<T>,
     ) -> Result<T> {
         let result = result.and_then(|result| validate_reason(change.reason).map(|_| result));
-        let refusal = result
-            .as_ref()
-            .err()
-            .filter(|refusal| !matches!(refusal.kind, AppError::Forbidden { .. }));
-        if let Some(refusal) = refusal
+        if let Err(refusal) = &result
+            && !matches!(refusal.kind, AppError::Forbidden { .. })
             && let Err(error) = self
                 .store
                 .record_refused(&change.intent(cx, self.clock.now()), refusal.kind.into_str())

@@ -118,12 +118,12 @@ impl MoveService {
         progress: &AtomicU64,
     ) -> Result<TimedCopy, Cause> {
         let cx = self.access.context_for(stored.account, stored.token).await.map_err(to_cause)?;
-        let may_move = |cx: &RequestContext| {
-            [&stored.state.source, &stored.state.target]
-                .iter()
-                .all(|name| cx.rights().may(Verb::Admin, name))
-        };
-        let mut cx = cx.filter(may_move).ok_or(Cause::RequesterLostRights)?;
+        let mut cx = cx.ok_or(Cause::RequesterLostRights)?;
+        for name in [&stored.state.source, &stored.state.target] {
+            if !cx.rights().may(Verb::Admin, name) {
+                return Err(Cause::RequesterLostRights);
+            }
+        }
         // A restore that waited as a request would later run without the move's checks.
         cx.submit.allow_request = false;
         let mut run = Run { moves: self, cx, stored, progress, is_writing: false };
@@ -211,17 +211,18 @@ impl Run<'_> {
                 return Err(blocked(MoveBlocker::CannotCopy { path }));
             }
         } else {
-            let (zxid, path) = after.newest_write;
             if after.digest != before.digest {
-                return Err(blocked(MoveBlocker::SourceChanged {
-                    path: (zxid > before.newest_write.0).then_some(path),
-                }));
+                let has_newer_write = after.newest_write > before.newest_write;
+                let path = has_newer_write.then_some(after.newest_path);
+                return Err(blocked(MoveBlocker::SourceChanged { path }));
             }
             if let Some(path) = differences.first {
                 return Err(blocked(MoveBlocker::TreesDiffer { path }));
             }
-            self.stored.state.source_mark =
-                Some(SourceMark { newest_write: zxid, digest: before.digest_with_counters() });
+            self.stored.state.source_mark = Some(SourceMark {
+                newest_write: after.newest_write,
+                digest: before.digest_with_counters(),
+            });
         }
         let duration_ms = u64::try_from(started_at.elapsed().as_millis()).unwrap_or(u64::MAX);
         Ok(TimedCopy { ended_at: self.moves.clock.now(), duration_ms, znodes: after.znodes })
@@ -261,7 +262,7 @@ impl Run<'_> {
         }
         // The pass met no client's write that differs from the source, so later passes may replace
         // all that is older than it.
-        self.own_writes().extend_to(target_before.newest_write.0);
+        self.own_writes().extend_to(target_before.newest_write);
         self.own_writes().end_pass(before.creations);
         self.stored.state.compared = present;
         self.stored.state.checksums = checksums.of_all;
@@ -286,10 +287,8 @@ impl Run<'_> {
     /// Fails if the logs of the counters' steps wouldn't fit on the target's volumes.
     fn check_room(&self, log_bytes: u64) -> Result<()> {
         let state = &self.stored.state;
-        let (source, target) = (
-            self.moves.lookup.status_of(&state.source)?,
-            self.moves.lookup.status_of(&state.target)?,
-        );
+        let source = self.moves.lookup.status_of(&state.source)?;
+        let target = self.moves.lookup.status_of(&state.target)?;
         match check_counters(&source, &target, Some(log_bytes)) {
             MoveCheck {
                 outcome: GuardOutcome::Blocks,
@@ -314,11 +313,12 @@ impl Run<'_> {
 
     /// Fails if the target's newest write isn't the move's.
     fn check_newest_write(&mut self, mark: &Mark) -> Result<()> {
-        let (zxid, path) = &mark.newest_write;
-        if self.own_writes().includes(*zxid) {
+        if self.own_writes().includes(mark.newest_write) {
             return Ok(());
         }
-        Err(blocked(MoveBlocker::TargetWritten { znodes: ListedPaths::of(path.clone()) }))
+        Err(blocked(MoveBlocker::TargetWritten {
+            znodes: ListedPaths::of(mark.newest_path.clone()),
+        }))
     }
 
     /// Checks that the target has no clients and hasn't changed, and records that the move's writes
@@ -344,7 +344,7 @@ impl Run<'_> {
         // checks znode by znode instead.
         if self.stored.state.method == MoveMethod::Exact {
             self.check_newest_write(&mark)?;
-            self.own_writes().extend_to(mark.newest_write.0);
+            self.own_writes().extend_to(mark.newest_write);
         }
         if is_in_use != Some(false) {
             return Err(blocked(MoveBlocker::TargetInUse));
@@ -407,7 +407,7 @@ impl Run<'_> {
         // No restored znode is newer than the source's mark. A client's write after the restore is,
         // because it has a later epoch.
         let (saved, _) = tokio::try_join!(source_tree.mark(), self.claim_target(&target))?;
-        self.own_writes().begin_restore(saved.newest_write.0);
+        self.own_writes().begin_restore(saved.newest_write);
         self.stored.state.operation = None;
         self.save().await?;
         let Submitted::Started(id) =
@@ -516,6 +516,6 @@ fn find_lasting_difference(
         .oldest_data
         .into_iter()
         .chain(acl)
-        .find(|(zxid, _)| *zxid <= before.newest_write.0)
+        .find(|(zxid, _)| *zxid <= before.newest_write)
         .map(|(_, path)| path)
 }

@@ -73,7 +73,9 @@ impl RehearsalService {
             Some(id) => self.store.find_operation(&id).await?,
             None => None,
         };
-        last.iter().for_each(|operation| follow(&mut stored.rehearsal, operation));
+        if let Some(operation) = &last {
+            follow(&mut stored.rehearsal, operation);
+        }
         stored.rehearsal.delay = None;
         if let Some(paused) =
             last.as_ref().filter(|operation| operation.row.state == OperationState::Paused)
@@ -98,9 +100,9 @@ impl RehearsalService {
             let waits_since = last
                 .and_then(|operation| operation.row.ended_at)
                 .unwrap_or(stored.rehearsal.began_at);
-            started.unwrap_or_else(|cause| {
-                wait_or_fail(&mut stored.rehearsal, cause, now.ms() - waits_since.ms())
-            });
+            if let Err(cause) = started {
+                wait_or_fail(&mut stored.rehearsal, cause, now.ms() - waits_since.ms());
+            }
         }
         let pause_ms = if stored.rehearsal.is_progressing() { POLL_MS } else { RETRY_MS };
         self.store
@@ -259,12 +261,9 @@ fn follow(rehearsal: &mut Rehearsal, operation: &Operation) {
     let has_succeeded = row.state == OperationState::Succeeded;
     let reached = match (&operation.plan.intent, row.ended_at) {
         (Intent::Restore { at, .. }, Some(ended_at)) => {
-            let duration_ms =
-                |started_at: Timestamp| (ended_at.ms() - started_at.ms()).max(0).unsigned_abs();
-            let proof = Proof {
-                point: *at,
-                duration_ms: duration_ms(operation.started_at.unwrap_or(row.requested_at)),
-            };
+            let started_at = operation.started_at.unwrap_or(row.requested_at);
+            let duration_ms = (ended_at.ms() - started_at.ms()).max(0).unsigned_abs();
+            let proof = Proof { point: *at, duration_ms };
             rehearsal.proof = has_succeeded.then_some(proof);
             RehearsalStage::Remove
         }
@@ -281,10 +280,10 @@ fn follow(rehearsal: &mut Rehearsal, operation: &Operation) {
 fn wait_or_fail(rehearsal: &mut Rehearsal, cause: Cause, waited_ms: i64) {
     let max_wait_ms =
         if matches!(cause, Cause::OutsideWindow { .. }) { MAX_WINDOW_WAIT_MS } else { MAX_WAIT_MS };
-    if rehearsal.stage == RehearsalStage::Remove || cause.is_temporary() && waited_ms < max_wait_ms
-    {
-        rehearsal.delay =
-            Some(cause).filter(|cause| !cause.is_temporary() || waited_ms >= SILENT_WAIT_MS);
+    let may_pass = cause.is_temporary() && waited_ms < max_wait_ms;
+    if rehearsal.stage == RehearsalStage::Remove || may_pass {
+        let is_silent = cause.is_temporary() && waited_ms < SILENT_WAIT_MS;
+        rehearsal.delay = if is_silent { None } else { Some(cause) };
     } else {
         rehearsal.failure = Some(cause);
         rehearsal.stage = RehearsalStage::Remove;

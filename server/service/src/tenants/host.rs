@@ -72,7 +72,8 @@ impl TenantService {
             SharingFact::RestoreForbidden { tenants: forbidding },
         ] {
             if fact.needs_emergency() {
-                plan.add_guard(if may_override { Guard::warns(fact) } else { Guard::blocks(fact) });
+                let guard = if may_override { Guard::warns(fact) } else { Guard::blocks(fact) };
+                plan.add_guard(guard);
             }
         }
         Ok(())
@@ -174,12 +175,9 @@ impl TenantService {
                 self.save(&tree, tenant).await
             };
             if excused.contains(&tenant.name) {
-                unsaved.extend(
-                    result
-                        .ok_or_warn("could not save a tenant in an emergency")
-                        .is_none()
-                        .then(|| tenant.name.clone()),
-                );
+                if result.ok_or_warn("could not save a tenant in an emergency").is_none() {
+                    unsaved.push(tenant.name.clone());
+                }
             } else if let Err(error) = result {
                 thaw_ready_tenants(&tree, &tenants).await;
                 return Err(
@@ -232,7 +230,9 @@ impl TenantService {
                     .is_some(),
                 _ => false,
             };
-            unsavable.extend((!is_savable).then(|| tenant.name.clone()));
+            if !is_savable {
+                unsavable.push(tenant.name.clone());
+            }
         }
         Ok(unsavable)
     }

@@ -63,10 +63,10 @@ pub fn refill(
         spare.filter(|user| !users.contains_key(user)).take(room).collect();
     let has_logins = !add_users.is_empty()
         || users.keys().any(|user| is_tenant_user(user) && !remove_users.contains(user));
-    let requires_sasl = (has_logins && !security.is_shared()).then_some(true);
+    let requires_sasl = if has_logins && !security.is_shared() { Some(true) } else { None };
     let change =
         SecurityChange { requires_sasl, add_users, remove_users, ..SecurityChange::default() };
-    (change != SecurityChange::default()).then_some(change)
+    if change == SecurityChange::default() { None } else { Some(change) }
 }
 
 #[cfg(test)]

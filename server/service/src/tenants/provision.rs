@@ -252,8 +252,10 @@ impl TenantService {
                 )
             }),
         };
-        Ok((!cluster.has_tenant_secret(tenant, &content).await.map_err(secret_error)?)
-            .then_some(content))
+        if cluster.has_tenant_secret(tenant, &content).await.map_err(secret_error)? {
+            return Ok(None);
+        }
+        Ok(Some(content))
     }
 
     #[expect(clippy::result_large_err, reason = "it is returned once for a whole change")]
@@ -280,14 +282,12 @@ impl TenantService {
                 tree.revoke(tenant).await.map_err(of_znodes)?;
             }
         }
-        let deletion = async {
-            self.lookup
-                .cluster(&tenant.name.cluster)?
-                .delete_tenant_secret(tenant)
-                .await
-                .map_err(secret_error)
-        };
-        deletion.await.map_err(|error| (TenantFailure::Secret, error))
+        self.delete_secret(tenant).await.map_err(|error| (TenantFailure::Secret, error))
+    }
+
+    async fn delete_secret(&self, tenant: &Tenant) -> Result<()> {
+        let cluster = self.lookup.cluster(&tenant.name.cluster)?;
+        cluster.delete_tenant_secret(tenant).await.map_err(secret_error)
     }
 
     async fn advance(&self, claim: Claim) -> Result<()> {

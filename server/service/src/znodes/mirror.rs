@@ -59,8 +59,10 @@ pub(crate) struct Tree {
 pub(crate) struct Mark {
     /// Without the root and the quotas.
     pub znodes: u64,
-    /// The newest creation or change of data, and its znode.
-    pub newest_write: (Zxid, ZnodePath),
+    /// The newest creation or change of data.
+    pub newest_write: Zxid,
+    /// The znode of `newest_write`.
+    pub newest_path: ZnodePath,
     /// Covers the path, the newest write and the ACL's version of each. It is stored, so its
     /// computation must not change.
     pub digest: u64,
@@ -118,11 +120,8 @@ impl ZnodeService {
         let missing =
             session.missing_steps(counters).await.map_err(|error| to_error(name, error))?;
         for (counter, steps) in counters.iter().zip(missing).filter(|(_, steps)| *steps > 0) {
-            if !self
-                .advance(name, session, counter, steps)
-                .await
-                .map_err(|error| to_error(name, error))?
-            {
+            let has_advanced = self.advance(name, session, counter, steps).await;
+            if !has_advanced.map_err(|error| to_error(name, error))? {
                 return Err(not_written(
                     name,
                     &counter.parent,
@@ -143,10 +142,10 @@ impl Tree {
     /// Works like [`Self::mark`], and adds each znode below the root to `checksums`.
     pub async fn mark_with(&self, mut checksums: Option<&mut Checksums>) -> Result<Mark> {
         let root = ZnodePath::root();
-        let newest_write = (Zxid(0), root.clone());
         let mut mark = Mark {
             znodes: 0,
-            newest_write,
+            newest_write: Zxid(0),
+            newest_path: root.clone(),
             digest: 0,
             digest_without_containers: 0,
             counters: 0,
@@ -169,21 +168,22 @@ impl Tree {
                     mark.counter_log_bytes.saturating_add(counter_log_bytes(&path, &stat));
             }
             if path != root {
-                mark.creations = Some(
-                    mark.creations
-                        .map_or_else(|| Creations::of(&stat), |creations| creations.with(&stat)),
-                );
+                mark.creations = Some(match mark.creations {
+                    Some(creations) => creations.with(&stat),
+                    None => Creations::of(&stat),
+                });
                 if let Some(checksums) = &mut checksums {
                     checksums.add(&path, &stat);
                 }
             }
-            if stat.mzxid > mark.newest_write.0 {
-                mark.newest_write = (stat.mzxid, path);
+            if stat.mzxid > mark.newest_write {
+                mark.newest_write = stat.mzxid;
+                mark.newest_path = path;
             }
         }
-        let [digest, digest_without_containers] = [all, without_containers]
-            .map(|hasher| hasher.finalize().first_chunk().copied().map_or(0, u64::from_be_bytes));
-        Ok(Mark { digest, digest_without_containers, ..mark })
+        mark.digest = to_digest(all);
+        mark.digest_without_containers = to_digest(without_containers);
+        Ok(mark)
     }
 
     /// Compares `target` with this tree, and sends `writer` the changes that make them equal. Ends
@@ -280,6 +280,10 @@ async fn note_transactions(
         }
     }
     Ok(())
+}
+
+fn to_digest(hasher: Sha256) -> u64 {
+    hasher.finalize().first_chunk().copied().map_or(0, u64::from_be_bytes)
 }
 
 fn hash_znode(hasher: &mut Sha256, path: &ZnodePath, stat: &Stat) {
