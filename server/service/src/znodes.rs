@@ -294,8 +294,10 @@ fn first_readable(
     requested: &ZnodePath,
 ) -> Option<ZnodePath> {
     let readable = cx.rights().paths(Verb::ZnodeRead, name);
-    let is_readable = readable.iter().any(|root| root.contains(requested));
-    readable.into_iter().find(|root| !is_readable && requested.contains(root))
+    if readable.iter().any(|root| root.contains(requested)) {
+        return None;
+    }
+    readable.into_iter().find(|root| requested.contains(root))
 }
 
 pub(crate) fn parse_path(path: &str) -> Result<ZnodePath> {
@@ -312,7 +314,8 @@ pub(crate) fn parse_path(path: &str) -> Result<ZnodePath> {
 /// than a path that users can open.
 fn parse_cursor(path: &str) -> Result<ZnodePath> {
     let is_too_long = path.len().saturating_mul(path.matches('/').count()) > MAX_ANCESTRY_BYTES;
-    if is_too_long { Err(PathError::TooLong) } else { ZnodePath::parse(path) }.map_err(|error| {
+    let parsed = if is_too_long { Err(PathError::TooLong) } else { ZnodePath::parse(path) };
+    parsed.map_err(|error| {
         Error::new(
             AppError::BadPath { path: path.chars().take(1024).collect(), error },
             "could not read the path to continue after",

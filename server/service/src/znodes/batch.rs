@@ -4,7 +4,10 @@
 use std::borrow::Cow;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znodes::{Acl, Stat, ZnodePath, cmp_walk_order, versions::kept_version};
+use menagerie_model::{
+    tenants::thaw_acl,
+    znodes::{Acl, Stat, ZnodePath, cmp_walk_order, versions::kept_version},
+};
 use menagerie_view::znodes::change::action::ZnodeAction;
 use menagerie_zookeeper::{
     decode::as_text,
@@ -90,11 +93,12 @@ impl Record {
         // import accepts.
         let text = as_text(self.bytes());
         let base64 = text.is_none().then(|| STANDARD.encode(self.bytes()));
+        let is_known_empty = self.bytes().is_empty() && !self.may_be_null;
         let line = Line {
             path: self.path.as_str().into(),
             text: text.map(Cow::from),
             base64,
-            null: (self.bytes().is_empty() && !self.may_be_null).then_some(self.data.is_none()),
+            null: is_known_empty.then_some(self.data.is_none()),
             sequence: (self.sequence > 0).then_some(self.sequence),
             version: self.version,
             acl: self.acl.iter().map(ToString::to_string).collect(),
@@ -108,9 +112,10 @@ impl Record {
     pub fn from_line(line: &[u8]) -> Option<Self> {
         let Line { path, text, base64, null, acl, sequence, version, .. } =
             serde_json::from_slice(line).ok()?;
-        let data = text
-            .map(|text| text.into_owned().into_bytes())
-            .or_else(|| STANDARD.decode(base64?).ok())?;
+        let data = match text {
+            Some(text) => text.into_owned().into_bytes(),
+            None => STANDARD.decode(base64?).ok()?,
+        };
         let acl = acl.iter().map(|entry| entry.parse().ok()).collect::<Option<_>>()?;
         Some(Self {
             sequence: sequence.unwrap_or(0),
@@ -166,7 +171,9 @@ impl ExportLines {
     }
 
     fn write(&mut self, record: &Record, is_last: bool) -> String {
-        record.to_marked_line(!std::mem::replace(&mut self.has_begun, true), is_last)
+        let is_first = !self.has_begun;
+        self.has_begun = true;
+        record.to_marked_line(is_first, is_last)
     }
 }
 
@@ -251,10 +258,8 @@ async fn read_record(
         acl => acl?,
     };
     // A tenant is saved while its chroot is frozen.
-    let acl = mask_digests(
-        if session.has_chroot() { menagerie_model::tenants::thaw_acl(acl) } else { acl },
-        is_hidden,
-    );
+    let acl = if session.has_chroot() { thaw_acl(acl) } else { acl };
+    let acl = mask_digests(acl, is_hidden);
     let version = kept_version(&znode.path, znode.data.as_deref(), znode.stat.version);
     Ok(Some(Record {
         path: znode.path,

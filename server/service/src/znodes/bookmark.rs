@@ -22,11 +22,12 @@ impl ZnodeService {
         let path = parse_path(path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.lookup.status_of(name)?;
-        Ok(if is_set {
-            self.store.add_bookmark(cx.account(), name, &path).await
+        if is_set {
+            self.store.add_bookmark(cx.account(), name, &path).await?;
         } else {
-            self.store.remove_bookmark(cx.account(), name, &path).await
-        }?)
+            self.store.remove_bookmark(cx.account(), name, &path).await?;
+        }
+        Ok(())
     }
 
     /// Returns the bookmarks that the caller may still read, or `None` if Postgres is unavailable.

@@ -84,13 +84,14 @@ pub(super) async fn read_rows(
     let missing: Vec<ZnodePath> =
         names.iter().filter(|name| find(name).is_none()).map(|name| parent.child(name)).collect();
     let mut stats = session.stats(&missing).await?.into_iter();
-    let row = |name: &&str| {
-        find(name).cloned().unwrap_or_else(|| ChildRow {
-            name: (*name).to_owned(),
-            stat: stats.next().and_then(StatResult::ok),
-        })
-    };
-    Ok(names.iter().map(row).collect())
+    let mut rows = Vec::with_capacity(names.len());
+    for &name in names {
+        rows.push(match find(name) {
+            Some(row) => row.clone(),
+            None => ChildRow { name: name.to_owned(), stat: stats.next().and_then(StatResult::ok) },
+        });
+    }
+    Ok(rows)
 }
 
 pub(super) const fn unlisted(parent: &Stat) -> ChildTable {
@@ -126,11 +127,12 @@ async fn sort(
             .collect();
         for (index, result) in (start as u32..).zip(session.stats_in_bulk(&paths).await?) {
             let value = result.ok().and_then(|stat| sort_value(&stat, order.column));
-            keys.push((
-                value.is_none(),
-                value.map_or(0, |value| if order.is_descending { !value } else { value }),
-                index,
-            ));
+            let rank = match value {
+                Some(value) if order.is_descending => !value,
+                Some(value) => value,
+                None => 0,
+            };
+            keys.push((value.is_none(), rank, index));
         }
     }
     keys.sort_unstable();

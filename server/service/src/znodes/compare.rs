@@ -163,7 +163,7 @@ impl ZnodeService {
         after: &str,
     ) -> Result<TreeCursor> {
         let last =
-            (!after.is_empty()).then(|| parse_cursor(root.child(after).as_str())).transpose()?;
+            if after.is_empty() { None } else { Some(parse_cursor(root.child(after).as_str())?) };
         let session = self.require_session(cx, name, root).await?;
         let walk = Walk::resume(&session, root, last.as_ref())
             .await

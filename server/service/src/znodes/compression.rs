@@ -34,7 +34,10 @@ pub fn decompress(bytes: &[u8]) -> Option<(DataCompression, Vec<u8>)> {
 fn read_limited(reader: impl Read) -> Option<Vec<u8>> {
     let mut data = Vec::new();
     reader.take(MAX_DECOMPRESSED_BYTES + 1).read_to_end(&mut data).ok()?;
-    (data.len() as u64 <= MAX_DECOMPRESSED_BYTES).then_some(data)
+    if data.len() as u64 > MAX_DECOMPRESSED_BYTES {
+        return None;
+    }
+    Some(data)
 }
 
 #[cfg(test)]

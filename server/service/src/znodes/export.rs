@@ -210,7 +210,7 @@ impl Export {
         let mut walk = self.walk.take();
         let (batch, walk) =
             self.read_with_retry(|| self.read(service, rights, walk.take())).await?;
-        self.walk = (!batch.is_truncated).then_some(walk);
+        self.walk = if batch.is_truncated { None } else { Some(walk) };
         self.has_ended = batch.next.is_none();
         self.last.clone_from(&batch.next);
         Ok(Some(batch))

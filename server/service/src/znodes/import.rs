@@ -294,9 +294,9 @@ impl ZnodeService {
         reason: &str,
         dry_run: bool,
     ) -> Result<Submitted<Vec<ZnodePath>>> {
-        counters
-            .iter()
-            .try_for_each(|counter| cx.authorize_at(Verb::ZnodeWrite, name, &counter.parent))?;
+        for counter in &counters {
+            cx.authorize_at(Verb::ZnodeWrite, name, &counter.parent)?;
+        }
         counters.retain(|counter| is_client_znode(&counter.parent));
         let Some(first) = counters.first().map(|counter| counter.parent.clone()) else {
             return Ok(Submitted::Started(Vec::new()));
@@ -351,22 +351,25 @@ async fn read_target_states(
     records: &[Record],
 ) -> Result<Vec<TargetState>, ReadError> {
     let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
-    let classify = |index: usize, response| match response {
+    session.read_each(&paths, |index, outcome| Ok(classify(&records[index], outcome))).await
+}
+
+fn classify(record: &Record, outcome: ReadOutcome) -> TargetState {
+    match outcome {
         ReadOutcome::Data(data, stat)
-            if records[index].has_data(data.as_deref()) && !records[index].is_ahead_of(&stat) =>
+            if record.has_data(data.as_deref()) && !record.is_ahead_of(&stat) =>
         {
-            Ok(TargetState::Same)
+            TargetState::Same
         }
-        ReadOutcome::Data(_, stat) if stat.is_ephemeral() || !is_client_znode(&paths[index]) => {
-            Ok(TargetState::Protected)
+        ReadOutcome::Data(_, stat) if stat.is_ephemeral() || !is_client_znode(&record.path) => {
+            TargetState::Protected
         }
         ReadOutcome::Data(_, stat) => {
-            Ok(TargetState::Different { version: stat.version, czxid: stat.czxid })
+            TargetState::Different { version: stat.version, czxid: stat.czxid }
         }
-        ReadOutcome::Denied => Ok(TargetState::Unreadable),
-        ReadOutcome::NotFound | ReadOutcome::Children(_) => Ok(TargetState::Missing),
-    };
-    session.read_each(&paths, classify).await
+        ReadOutcome::Denied => TargetState::Unreadable,
+        ReadOutcome::NotFound | ReadOutcome::Children(_) => TargetState::Missing,
+    }
 }
 
 /// Returns the versions that imported replicas expect of ClickHouse tables whose metadata came with

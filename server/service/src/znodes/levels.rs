@@ -56,11 +56,10 @@ pub(crate) async fn read(
                 None => Level::Complete(unlisted_level(path, stat.num_children.unsigned_abs())),
                 Some(names) => {
                     free_bytes -= names.memory_bytes();
-                    let next = ancestry.get(depth + 1);
-                    let name_page = next.map_or_else(
-                        || NamePage::from_query(&names, query),
-                        |next| NamePage::containing(&names, next.name()),
-                    );
+                    let name_page = match ancestry.get(depth + 1) {
+                        Some(next) => NamePage::containing(&names, next.name()),
+                        None => NamePage::from_query(&names, query),
+                    };
                     let path_bytes: usize =
                         name_page.names.iter().map(|child| path.as_str().len() + child.len()).sum();
                     if path_bytes <= free_path_bytes {
@@ -113,12 +112,10 @@ pub(super) async fn list(
 /// Builds a level that the user may only traverse. It lists just the children that lead to a
 /// readable subtree.
 pub(super) fn traversal_level(path: &ZnodePath, readable_roots: &[ZnodePath]) -> ChildrenPage {
-    let child_towards = |root: &ZnodePath| {
-        root.ancestry().into_iter().find(|ancestor| ancestor.parent().as_ref() == Some(path))
-    };
     let names: BTreeSet<String> = readable_roots
         .iter()
-        .filter_map(child_towards)
+        .flat_map(ZnodePath::ancestry)
+        .filter(|ancestor| ancestor.parent().as_ref() == Some(path))
         .map(|ancestor| ancestor.name().to_owned())
         .collect();
     let children: Vec<Child> = names.into_iter().map(|name| Child::new(name, None)).collect();

@@ -85,10 +85,10 @@ fn first_in_order<'a>(names: impl Iterator<Item = &'a str>) -> Option<(QueueKind
 
 fn parse_entry(name: &str) -> Option<(QueueKind, u32)> {
     let (prefix, digits) = name.split_at_checked(name.len().checked_sub(SEQUENCE_DIGITS)?)?;
-    let number = Some(digits)
-        .filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()))?
-        .parse()
-        .ok()?;
+    if !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let number = digits.parse().ok()?;
     RECIPES.into_iter().find(|(recipe, _)| prefix.ends_with(recipe)).map(|(_, kind)| (kind, number))
 }
 

@@ -82,9 +82,9 @@ impl<'a> RestoreTarget<'a> {
             |permission: fn(&Acl) -> bool| self.identity.is_granted(&record.acl, permission);
         let is_parent = record.sequence > 0 || !has_counters;
         let may_need_version = record.version.is_some() || replicas_beside(&record.path).is_some();
+        let manages_children = is_granted(|entry| entry.create) && is_granted(|entry| entry.delete);
         !is_granted(|entry| entry.read)
-            || (is_parent
-                && !(is_granted(|entry| entry.create) && is_granted(|entry| entry.delete)))
+            || (is_parent && !manages_children)
             || (may_need_version && !is_granted(|entry| entry.write))
     }
 
@@ -148,8 +148,10 @@ impl<'a> RestoreTarget<'a> {
         }
         let created = writes.len() as u64;
         let result = self.write(session, writes, "created").await;
-        self.may_have_written |=
-            result.as_ref().map_or_else(|error| !is_refusal(error), |()| created > 0);
+        self.may_have_written |= match &result {
+            Ok(()) => created > 0,
+            Err(error) => !is_refusal(error),
+        };
         result.map(|()| created)
     }
 
@@ -237,9 +239,7 @@ impl<'a> RestoreTarget<'a> {
         let path = ZnodePath::root();
         let (current, stat) =
             session.acl_and_stat(&path).await.map_err(|error| self.map_error(error))?;
-        let is_open =
-            |acl: &[Acl]| acl.iter().any(|entry| entry.to_string() == "world:anyone:cdrwa");
-        if is_open(&acl) || !is_open(&current) {
+        if is_open_to_anyone(&acl) || !is_open_to_anyone(&current) {
             return Ok(false);
         }
         self.write(
@@ -313,6 +313,10 @@ const fn is_refusal(error: &Error) -> bool {
         | AppError::EnsembleUnreachable { .. } => true,
         _ => false,
     }
+}
+
+fn is_open_to_anyone(acl: &[Acl]) -> bool {
+    acl.iter().any(|entry| entry.to_string() == "world:anyone:cdrwa")
 }
 
 fn to_create_write(Record { path, data, acl, .. }: Record) -> Write {

@@ -56,11 +56,8 @@ impl ZnodeService {
         let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
         self.lookup.status_of(name)?;
-        let after = if query.after.is_empty() {
-            None
-        } else {
-            Some(parse_cursor(&query.after)?).filter(|after| path.contains(after))
-        };
+        let cursor = if query.after.is_empty() { None } else { Some(parse_cursor(&query.after)?) };
+        let after = cursor.filter(|cursor| path.contains(cursor));
         let read = async {
             let session = self.sessions.session(cx, name, &path).await?;
             let mut page = FindPage {
@@ -144,20 +141,20 @@ fn match_znode(znode: &WalkEntry, pattern: &Regex) -> Option<Hit> {
 fn excerpt(data: &[u8], pattern: &Regex) -> Option<[String; 3]> {
     let data = &data[..data.len().min(MAX_SEARCHED_BYTES)];
     let matched = pattern.find(data)?;
-    let text = |bytes: &[u8]| {
-        String::from_utf8_lossy(bytes)
-            .chars()
-            .map(|c| if c.is_control() { ' ' } else { c })
-            .collect::<String>()
-    };
-    let before = text(&data[matched.start().saturating_sub(4 * CONTEXT_CHARS)..matched.start()]);
+    let before =
+        to_printable(&data[matched.start().saturating_sub(4 * CONTEXT_CHARS)..matched.start()]);
     let skipped = before.chars().count().saturating_sub(CONTEXT_CHARS);
-    let after = text(&data[matched.end()..data.len().min(matched.end() + 4 * CONTEXT_CHARS)]);
+    let after =
+        to_printable(&data[matched.end()..data.len().min(matched.end() + 4 * CONTEXT_CHARS)]);
     Some([
         before.chars().skip(skipped).collect(),
-        text(matched.as_bytes()),
+        to_printable(matched.as_bytes()),
         after.chars().take(CONTEXT_CHARS).collect(),
     ])
+}
+
+fn to_printable(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).replace(char::is_control, " ")
 }
 
 #[cfg(test)]

@@ -138,13 +138,12 @@ pub async fn raise(session: &Session, path: &ZnodePath, version: i32) -> Result<
         czxid: None,
         final_version: None,
     };
-    if version > MAX_VERSION
-        || step(0).bytes().saturating_mul(version.abs_diff(stat.version) as usize)
-            > MAX_REQUEST_BYTES
-    {
+    let step_bytes = step(0).bytes();
+    let total_bytes = step_bytes.saturating_mul(version.abs_diff(stat.version) as usize);
+    if version > MAX_VERSION || total_bytes > MAX_REQUEST_BYTES {
         return Err(failed());
     }
-    let batch_size = (BATCH_BYTES / step(0).bytes()).max(1);
+    let batch_size = (BATCH_BYTES / step_bytes).max(1);
     for first in (stat.version.max(0)..version).step_by(batch_size) {
         let writes: Vec<Write> = (first..version).take(batch_size).map(&step).collect();
         session

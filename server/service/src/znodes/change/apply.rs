@@ -64,7 +64,8 @@ impl ZnodeService {
             Err(error) if is_lost(&error.cause) => {
                 self.sessions.close_sessions(name);
                 // A missing znode proves nothing here: a client may have deleted it.
-                resolve_lost_response(name, deletes.len(), (error.sent == 0).then_some(true), error)
+                let was_applied = if error.sent == 0 { Some(true) } else { None };
+                resolve_lost_response(name, deletes.len(), was_applied, error)
             }
             Err(error) => Err(map_refusal(session, deletes, error).await),
         }
@@ -92,13 +93,8 @@ impl ZnodeService {
         else {
             return;
         };
-        for (created, result) in unknown.into_iter().zip(
-            session
-                .stats(&paths)
-                .await
-                .ok_or_debug("could not read the changed znodes")
-                .unwrap_or_default(),
-        ) {
+        let stats = session.stats(&paths).await.ok_or_debug("could not read the changed znodes");
+        for (created, result) in unknown.into_iter().zip(stats.unwrap_or_default()) {
             if let StatResult::Stat(stat) = result
                 && stat.version == 0
                 && !stat.is_ephemeral()
@@ -192,10 +188,9 @@ async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> 
                 Some(stat) if expected.is_some_and(|czxid| czxid != stat.czxid) => {
                     ZnodeBlocker::Recreated
                 }
-                stat => ZnodeBlocker::Changed {
-                    version: stat
-                        .map_or(0, |stat| if is_acl { stat.aversion } else { stat.version }),
-                },
+                Some(stat) if is_acl => ZnodeBlocker::Changed { version: stat.aversion },
+                Some(stat) => ZnodeBlocker::Changed { version: stat.version },
+                None => ZnodeBlocker::Changed { version: 0 },
             }
         }
         Cause::NotEmpty => {

@@ -19,7 +19,7 @@ pub fn conflict(version: i32, base: Option<&str>, current: &str, edited: &str) -
         .filter(|merged| merged != edited && merged != current);
     Conflict {
         version,
-        theirs: base.map_or_else(Vec::new, |base| diff_lines(base, current)),
+        theirs: base.map(|base| diff_lines(base, current)).unwrap_or_default(),
         ours: diff_lines(current, edited),
         merged,
     }
@@ -31,25 +31,30 @@ pub fn diff_lines(old: &str, new: &str) -> Vec<DiffLine> {
     if old.len().max(new.len()) > MAX_DIFF_BYTES {
         return Vec::new();
     }
-    let pretty = |text: &str| {
-        if is_json(old) && is_json(new) { indent::json(text) } else { text.to_owned() }
+    let (old, new) = if is_json(old) && is_json(new) {
+        (indent::json(old), indent::json(new))
+    } else {
+        (old.to_owned(), new.to_owned())
     };
-    let old = pretty(old);
-    let new = pretty(new);
     let patch = create_patch(&old, &new);
     let mut all = Vec::new();
     for (index, hunk) in patch.hunks().iter().enumerate() {
         if index > 0 {
             all.push(DiffLine::Same("⋯".into()));
         }
-        let text = |line: &str| line.trim_end_matches(['\n', '\r']).to_owned();
-        all.extend(hunk.lines().iter().map(|line| match line {
-            Line::Context(line) => DiffLine::Same(text(line)),
-            Line::Delete(line) => DiffLine::Removed(text(line)),
-            Line::Insert(line) => DiffLine::Added(text(line)),
-        }));
+        all.extend(hunk.lines().iter().map(to_diff_line));
     }
     all
+}
+
+fn to_diff_line(line: &Line<'_, str>) -> DiffLine {
+    let (Line::Context(text) | Line::Delete(text) | Line::Insert(text)) = line;
+    let text = text.trim_end_matches(['\n', '\r']).to_owned();
+    match line {
+        Line::Context(_) => DiffLine::Same(text),
+        Line::Delete(_) => DiffLine::Removed(text),
+        Line::Insert(_) => DiffLine::Added(text),
+    }
 }
 
 #[cfg(test)]

@@ -14,26 +14,30 @@ const MAX_EXACT_BYTES: usize = 1 << 20;
 
 pub fn fill(form: &mut ZnodeForm, data: Option<&[u8]>) {
     let is_exact = form.is_exact();
-    let (encoding, text) = match data
-        .map(|bytes| (bytes, if is_exact { decode::as_text(bytes) } else { as_text(bytes) }))
-    {
-        Some((bytes, _)) if bytes.len() > MAX_EXACT_BYTES => (ZnodeForm::FILE_ONLY, String::new()),
-        None => (InputFormat::Null.into_str(), String::new()),
-        Some((_, Some(text))) if decode::is_json(text) => {
-            (InputFormat::Json.into_str(), text.to_owned())
-        }
-        Some((_, Some(text))) => (InputFormat::Text.into_str(), text.to_owned()),
-        Some((bytes, None)) if is_exact || bytes.len() * 3 <= MAX_EDITABLE_BYTES => {
-            (InputFormat::Hex.into_str(), to_hex(bytes))
-        }
-        Some(_) => (ZnodeForm::FILE_ONLY, String::new()),
-    };
+    let (encoding, text) = encode(data, is_exact);
     form.format = encoding.into();
     if !is_exact {
         form.line_endings = if text.contains('\r') { "crlf".into() } else { String::new() };
         form.original.clone_from(&text);
     }
     form.data = text;
+}
+
+/// Returns the name of the format that suits the data, and the data in that format.
+fn encode(data: Option<&[u8]>, is_exact: bool) -> (&'static str, String) {
+    let Some(bytes) = data else { return (InputFormat::Null.into_str(), String::new()) };
+    if bytes.len() > MAX_EXACT_BYTES {
+        return (ZnodeForm::FILE_ONLY, String::new());
+    }
+    let text = if is_exact { decode::as_text(bytes) } else { as_text(bytes) };
+    match text {
+        Some(text) if decode::is_json(text) => (InputFormat::Json.into_str(), text.to_owned()),
+        Some(text) => (InputFormat::Text.into_str(), text.to_owned()),
+        None if is_exact || bytes.len() * 3 <= MAX_EDITABLE_BYTES => {
+            (InputFormat::Hex.into_str(), to_hex(bytes))
+        }
+        None => (ZnodeForm::FILE_ONLY, String::new()),
+    }
 }
 
 fn to_hex(bytes: &[u8]) -> String {
@@ -51,7 +55,10 @@ pub fn exact_conflict(form: &mut ZnodeForm, version: i32, current: &[u8]) -> Con
         }
         _ => None,
     };
-    form.original = text.map_or_else(|| to_hex(current), str::to_owned);
+    form.original = match text {
+        Some(text) => text.to_owned(),
+        None => to_hex(current),
+    };
     Conflict { version, theirs: Vec::new(), ours: Vec::new(), merged }
 }
 
@@ -60,7 +67,8 @@ pub fn exact_conflict(form: &mut ZnodeForm, version: i32, current: &[u8]) -> Con
 pub fn as_text(bytes: &[u8]) -> Option<&str> {
     let text = decode::as_text(bytes).filter(|text| text.len() <= MAX_EDITABLE_BYTES)?;
     let [returns, feeds, pairs] = ["\r", "\n", "\r\n"].map(|end| text.matches(end).count());
-    (returns == 0 || (returns == pairs && feeds == pairs)).then_some(text)
+    let is_uniform = returns == 0 || (returns == pairs && feeds == pairs);
+    is_uniform.then_some(text)
 }
 
 #[cfg(test)]

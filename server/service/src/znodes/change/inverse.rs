@@ -125,24 +125,17 @@ pub(crate) async fn build(
     let overwritten =
         writes.iter().filter(|write| matches!(write, Write::Set { .. } | Write::Delete { .. }));
     let overwritten: Vec<ZnodePath> = overwritten.map(|write| write.path().clone()).collect();
-    let size = |result: StatResult| {
-        if let StatResult::Stat(stat) = result {
-            stat.data_length.unsigned_abs() as usize
-        } else {
-            0
-        }
-    };
-    if session.stats(&overwritten).await?.into_iter().map(size).sum::<usize>() > MAX_BYTES {
+    let stats = session.stats(&overwritten).await?;
+    let data_bytes: usize = stats
+        .into_iter()
+        .filter_map(StatResult::ok)
+        .map(|stat| stat.data_length.unsigned_abs() as usize)
+        .sum();
+    if data_bytes > MAX_BYTES {
         return Ok(Err(NoUndo::TooLarge));
     }
-    let step_bytes = |step: &Step| if let Step::Write(write) = step { write.bytes() } else { 0 };
-    let steps = match join_within_bytes(
-        writes.iter().map(|write| step_unless_gone(session, write)).collect(),
-        MAX_BYTES,
-        step_bytes,
-    )
-    .await
-    {
+    let reads = writes.iter().map(|write| step_unless_gone(session, write)).collect();
+    let steps = match join_within_bytes(reads, MAX_BYTES, step_bytes).await {
         Err(ReadError::NoAuth) => return Ok(Err(NoUndo::Unreadable)),
         steps => steps?,
     };
@@ -154,6 +147,10 @@ pub(crate) async fn build(
     } else {
         Ok(Inverse(steps))
     })
+}
+
+fn step_bytes(step: &Step) -> usize {
+    if let Step::Write(write) = step { write.bytes() } else { 0 }
 }
 
 async fn step_unless_gone(session: &Session, write: &Write) -> Result<Step, ReadError> {
@@ -193,13 +190,14 @@ async fn undo_step(session: &Session, write: &Write) -> Result<Step, ReadError> 
                 return Ok(Step::Nothing);
             }
             let final_version = kept_version(&path, data.as_deref(), stat.version);
+            let next = stat.next_sequence();
             Write::Create {
                 acl: read_unmasked_acl(session, &path).await?,
                 path,
                 data,
                 mode: ZnodeMode::Persistent,
                 ttl_s: None,
-                sequence: Some(stat.next_sequence()).filter(|next| *next > 0),
+                sequence: (next > 0).then_some(next),
                 final_version,
             }
         }

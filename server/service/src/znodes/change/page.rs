@@ -284,13 +284,8 @@ async fn fill(
         ZnodeAction::Quota => {
             let quota = session.quota(std::slice::from_ref(path)).await?;
             form.version = quota.as_ref().map_or(-1, |quota| quota.version).to_string();
-            let limit = |limit| {
-                quota
-                    .as_ref()
-                    .and_then(|quota| quota.limits.get(&limit))
-                    .map(u64::to_string)
-                    .unwrap_or_default()
-            };
+            let limits = quota.map(|quota| quota.limits).unwrap_or_default();
+            let limit = |limit| limits.get(&limit).map(u64::to_string).unwrap_or_default();
             form.znodes = limit(QuotaLimit::Znodes);
             form.bytes = limit(QuotaLimit::Bytes);
             form.hard_znodes = limit(QuotaLimit::HardZnodes);
@@ -321,13 +316,10 @@ async fn load_conflict(
     let Some(current) = editor::as_text(current.as_deref().unwrap_or_default()) else {
         return Ok(None);
     };
-    let base = Some(form.restore_line_endings(&form.original)).filter(|base| !base.is_empty());
-    let conflict = diff::conflict(
-        stat.version,
-        base.as_deref(),
-        current,
-        &form.restore_line_endings(&form.data),
-    );
+    let original = form.restore_line_endings(&form.original);
+    let base = if original.is_empty() { None } else { Some(original.as_str()) };
+    let conflict =
+        diff::conflict(stat.version, base, current, &form.restore_line_endings(&form.data));
     form.original = current.to_owned();
     Ok(Some(conflict))
 }

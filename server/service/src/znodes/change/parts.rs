@@ -171,13 +171,11 @@ impl Run<'_> {
                 }
             }
         }
-        let nothing_deleted = || {
-            blocked(&self.record.path, ZnodeBlocker::CountChanged { count: deletes.len() as u64 })
+        let Some(applied) = self.applied.take() else {
+            let blocker = ZnodeBlocker::CountChanged { count: deletes.len() as u64 };
+            return Err(blocked(&self.record.path, blocker));
         };
-        Ok(AppliedChange {
-            cleared: self.record.clears.clone(),
-            ..self.applied.take().ok_or_else(nothing_deleted)?
-        })
+        Ok(AppliedChange { cleared: self.record.clears.clone(), ..applied })
     }
 
     /// Applies the next part. A clear keeps each child within one part if it fits, so that it stays

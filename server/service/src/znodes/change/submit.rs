@@ -70,7 +70,7 @@ impl ZnodeService {
         if record.undoes.is_none() {
             versions::check(&writes)?;
         }
-        let mut verbs: Vec<Verb> = writes.iter().map(|write| required_verb(write).0).collect();
+        let mut verbs: Vec<Verb> = writes.iter().map(required_verb).map(|(verb, _)| verb).collect();
         verbs.dedup();
         let decision = self.admission.znode_decision(name, &verbs).await?;
         let change = Change {
@@ -100,9 +100,10 @@ impl ZnodeService {
             cx.rights().paths(verb, name)
         }));
         // An undo is the only change that takes no reason.
-        let reason = record
-            .undoes
-            .map_or_else(|| record.reason.to_owned(), |number| format!("undo #{number}"));
+        let reason = match record.undoes {
+            Some(number) => format!("undo #{number}"),
+            None => record.reason.to_owned(),
+        };
         let payload = self.admission.encode_payload(&RequestedWrites {
             writes,
             counters: record
@@ -240,9 +241,8 @@ impl RequestedWrites {
 /// Returns why a write can't be applied to the existing znode, if it can't.
 fn find_conflict(write: &Write, stat: &Stat, deleted_children: i32) -> Option<ZnodeBlocker> {
     let (expected, version) = match write {
-        Write::Create { mode, .. } => {
-            return (*mode != ZnodeMode::Sequential).then_some(ZnodeBlocker::Exists);
-        }
+        Write::Create { mode: ZnodeMode::Sequential, .. } => return None,
+        Write::Create { .. } => return Some(ZnodeBlocker::Exists),
         _ if write.czxid().is_some_and(|czxid| czxid != stat.czxid) => {
             return Some(ZnodeBlocker::Recreated);
         }
@@ -254,7 +254,7 @@ fn find_conflict(write: &Write, stat: &Stat, deleted_children: i32) -> Option<Zn
         Write::Set { version, .. } | Write::Delete { version, .. } => (*version, stat.version),
         Write::Acl { version, .. } => (*version, stat.aversion),
     };
-    (expected != version).then_some(ZnodeBlocker::Changed { version })
+    if expected == version { None } else { Some(ZnodeBlocker::Changed { version }) }
 }
 
 /// Returns the verb that a write needs, and where. A quota belongs to the znode that it limits.
@@ -289,10 +289,6 @@ fn describe(
     record: &ChangeRecord<'_>,
     granted: impl Fn(Verb) -> Vec<ZnodePath>,
 ) -> ZnodeEffect {
-    // The parents of a quota record mirror ancestors that the requester needs no rights to.
-    let is_quota_parent = |write: &Write| {
-        quota::target_path(write.path()).is_some() && !quota::is_record(write.path())
-    };
     let counters = record.counters.iter().map(|counter| (Verb::ZnodeWrite, counter.parent.clone()));
     let mut needed: Vec<_> = writes
         .iter()
@@ -308,11 +304,10 @@ fn describe(
             let paths = needed
                 .extract_if(.., |(needed, path)| *needed == verb && subtree.contains(path))
                 .map(|(_, path)| path);
-            verbs.extend(
-                paths
-                    .reduce(|ancestor, path| common_ancestor(ancestor, &path))
-                    .map(|ancestor| (verb, ancestor)),
-            );
+            if let Some(ancestor) = paths.reduce(|ancestor, path| common_ancestor(ancestor, &path))
+            {
+                verbs.push((verb, ancestor));
+            }
         }
     }
     let created =
@@ -327,6 +322,11 @@ fn describe(
         changed: writes.len() as u64 - created - deleted,
         deleted,
     }
+}
+
+/// The parents of a quota record mirror ancestors that the requester needs no rights to.
+fn is_quota_parent(write: &Write) -> bool {
+    quota::target_path(write.path()).is_some() && !quota::is_record(write.path())
 }
 
 #[cfg(test)]

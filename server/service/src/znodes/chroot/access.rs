@@ -40,8 +40,8 @@ impl SharedTree {
         if !self.is_frozen(chroot).await? {
             return Ok(());
         }
-        self.rewrite_acls(chroot, &|path, acl| if path == chroot { acl } else { thaw_acl(acl) })
-            .await?;
+        let below_root: Rewrite<'_> = &|path, acl| if path == chroot { acl } else { thaw_acl(acl) };
+        self.rewrite_acls(chroot, below_root).await?;
         let Some(acl) = self.acl(chroot).await? else { return Ok(()) };
         self.write(&[Write::Acl {
             path: chroot.clone(),

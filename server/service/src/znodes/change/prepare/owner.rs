@@ -8,9 +8,8 @@ const OPERATOR_ROOT: &str = "/zookeeper-operator";
 
 /// Returns the operator as the owner if the path is in its subtree.
 pub fn operator_owner(path: &ZnodePath) -> Option<ZnodeOwner> {
-    ZnodePath::parse(OPERATOR_ROOT)
-        .is_ok_and(|root| root.contains(path))
-        .then_some(ZnodeOwner::Operator)
+    let is_operators = ZnodePath::parse(OPERATOR_ROOT).is_ok_and(|root| root.contains(path));
+    is_operators.then_some(ZnodeOwner::Operator)
 }
 
 /// Returns whether the change would touch ZooKeeper's internal znodes, or delete the root or set a

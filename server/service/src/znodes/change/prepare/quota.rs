@@ -25,7 +25,7 @@ pub(crate) async fn writes(
     let stats = session.stats(&[limits_path.clone(), usage_path.clone()]).await?;
     let versions = stats
         .into_iter()
-        .map(|result| if let StatResult::Stat(stat) = result { stat.version } else { -1 })
+        .map(|result| result.ok().map_or(-1, |stat| stat.version))
         .collect::<Vec<_>>();
     let [limits_version, usage_version] = versions[..] else {
         return Err(ReadError::NoResponse(None).into());

@@ -44,7 +44,8 @@ pub(crate) async fn read_for_copy(
     let memory_size = |znode: &WalkEntry| {
         let source = znode.path.as_str().len();
         let target = to.as_str().len() + source - from.as_str().len();
-        znode.bytes().len() + target + if is_move { 2 * source } else { source }
+        let delete = if is_move { source } else { 0 };
+        znode.bytes().len() + source + target + delete
     };
     read(session, from, MAX_COPIED_ZNODES, true, memory_size).await
 }
@@ -108,10 +109,12 @@ pub(crate) async fn copy_writes(
             ZnodeBlocker::TooManyBytes { max: MAX_ACL_BYTES as u64 },
         ));
     }
-    let create = |(znode, (acl, sequence)): (&mut WalkEntry, (Vec<Acl>, u32))| {
-        let path = znode.path.rebase(from, to)?;
+    let mut writes = Vec::new();
+    let persistent = znodes.iter_mut().filter(|znode| !is_ephemeral(znode));
+    for (znode, (acl, sequence)) in persistent.zip(acls) {
+        let Some(path) = znode.path.rebase(from, to) else { continue };
         let final_version = kept_version(&znode.path, znode.data.as_deref(), znode.stat.version);
-        Some(Write::Create {
+        writes.push(Write::Create {
             path,
             data: znode.data.take(),
             acl,
@@ -119,14 +122,9 @@ pub(crate) async fn copy_writes(
             ttl_s: None,
             sequence: Some(sequence),
             final_version,
-        })
-    };
-    Ok(znodes
-        .iter_mut()
-        .filter(|znode| !is_ephemeral(znode))
-        .zip(acls)
-        .filter_map(create)
-        .collect())
+        });
+    }
+    Ok(writes)
 }
 
 /// Reads a znode's ACL and sequence counter. Call this after listing its children, so that the
