@@ -5,43 +5,30 @@
 
 mod addresses;
 mod connections;
+mod credentials;
+mod hosts;
 mod secured;
 mod tls;
 
 use std::{sync::Arc, time::Duration};
 
-use menagerie_core::{
-    context::RequestContext,
-    error::{LogError, Result},
-};
-use menagerie_kubernetes::{
-    Cluster, Clusters, LiveLogin, MemberEndpoint, PodPort, Tls, WriteError,
-};
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_kubernetes::Clusters;
 use menagerie_model::{
-    EnsembleKind, EnsembleName, Member, MemberState, Verb,
+    EnsembleKind, EnsembleName, Verb,
     access::{Binding, Credential, CredentialId, Rights, Role, Scheme, Scope},
-    ensemble::{driver::DriverKind, release::parse_version, security::SUPER_USER},
+    ensemble::security::SUPER_USER,
     znodes::ZnodePath,
 };
 use menagerie_state::FleetState;
 use menagerie_store::EncryptedCredential;
-use menagerie_zookeeper::{
-    login,
-    session::{
-        Host, Hosts, SaslLogin, Session, SessionError, SessionParams, Sessions, TenantAccess,
-    },
-};
+use menagerie_zookeeper::session::{Session, SessionError, SessionParams, Sessions, TenantAccess};
 use moka::future::Cache;
 use secrecy::SecretString;
-use tokio::time::timeout;
-use tracing::warn;
 use typed_builder::TypedBuilder;
 
-use self::{connections::AddressConnections, tls::TlsPolicy};
+use self::connections::AddressConnections;
 use crate::{access::AccessService, lookup::Lookup};
-
-/// Leaves most of the time for opening a session to the session itself.
-const LOGIN_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The sessions that this replica has used lately, by ensemble and ID.
 struct OwnSessions {
@@ -210,42 +197,6 @@ impl SessionService {
         Ok(session)
     }
 
-    fn select_credentials<'a>(
-        &self,
-        usable: &'a [EncryptedCredential],
-        rights: &Rights,
-        name: &EnsembleName,
-        path: &ZnodePath,
-    ) -> Vec<&'a EncryptedCredential> {
-        let has_super =
-            self.state.observed(name).is_some_and(|observed| observed.super_secret.is_some());
-        let mut selected: Vec<&EncryptedCredential> = usable
-            .iter()
-            .filter(|encrypted| encrypted.credential.applies_to(rights, name, path))
-            .collect();
-        if !has_super {
-            selected.retain(|encrypted| {
-                let credential = &encrypted.credential;
-                credential.scheme != Scheme::Super || self.is_platform_user(name, credential)
-            });
-        }
-        // A session supports one SASL identity and one client certificate. Use those with the
-        // narrowest scope.
-        for scheme in [Scheme::Sasl, Scheme::Tls] {
-            let has_scheme =
-                |encrypted: &&EncryptedCredential| encrypted.credential.scheme == scheme;
-            let narrowest = selected
-                .iter()
-                .copied()
-                .rfind(has_scheme)
-                .map(|encrypted| &encrypted.credential.id);
-            selected.retain(|encrypted| {
-                !has_scheme(encrypted) || Some(&encrypted.credential.id) == narrowest
-            });
-        }
-        selected
-    }
-
     /// Opens another session with the same credentials, which lasts as long as `sessions`.
     pub(crate) async fn spare_session(
         &self,
@@ -363,43 +314,6 @@ impl SessionService {
         self.own_sessions.brief.insert((name.clone(), id), ()).await;
     }
 
-    /// Returns the user names of the digest credentials that also cover ensembles which the caller
-    /// has no permission to change.
-    ///
-    /// Their hashes must stay hidden: a znode created with `auth::cdrwa` gets them, and a weak
-    /// password can be guessed from its hash.
-    pub(crate) fn users_of_wider_credentials(
-        &self,
-        rights: &Rights,
-        name: &EnsembleName,
-    ) -> Vec<String> {
-        let credentials =
-            self.access.usable_credentials(name).into_iter().map(|encrypted| encrypted.credential);
-        credentials
-            .filter(|credential| credential.scheme == Scheme::Digest)
-            .filter(|credential| !matches!(credential.scope, Scope::Ensemble(_)))
-            .filter(|credential| !rights.may_within(Verb::ZnodeWrite, &credential.scope))
-            .map(|credential| credential.user)
-            .collect()
-    }
-
-    /// Returns the caller's credentials that an AdminServer accepts.
-    pub(crate) async fn digest_logins(
-        &self,
-        rights: &Rights,
-        name: &EnsembleName,
-    ) -> Vec<(Credential, SecretString)> {
-        let usable = self.access.usable_credentials(name);
-        let selected: Vec<&EncryptedCredential> = usable
-            .iter()
-            .filter(|encrypted| encrypted.credential.applies_to(rights, name, &ZnodePath::root()))
-            .filter(|encrypted| {
-                matches!(encrypted.credential.scheme, Scheme::Digest | Scheme::Super)
-            })
-            .collect();
-        self.logins(name, &selected).await
-    }
-
     /// Returns whether the caller's sessions send their passwords by TLS.
     pub(crate) fn has_tls_sessions(&self, rights: &Rights, name: &EnsembleName) -> bool {
         let usable = self.access.usable_credentials(name);
@@ -409,247 +323,5 @@ impl SessionService {
         let has_own_tls =
             security.is_some_and(|security| security.template.certificate_source().is_some());
         has_own_tls || self.requires_tls(name) || self.tls_policy(name, &selected).is_used()
-    }
-
-    /// Pairs credentials with their passwords. A credential whose password can't be read is
-    /// skipped, and logged by name to explain the missing access.
-    async fn logins(
-        &self,
-        name: &EnsembleName,
-        selected: &[&EncryptedCredential],
-    ) -> Vec<(Credential, SecretString)> {
-        let mut logins = Vec::with_capacity(selected.len());
-        for encrypted in selected {
-            let credential = &encrypted.credential;
-            let password = match credential.scheme {
-                Scheme::Super if self.is_platform_user(name, credential) => continue,
-                Scheme::Super => self.super_password(name).await,
-                Scheme::Digest | Scheme::Sasl | Scheme::Tls => {
-                    self.access.credentials().password(encrypted)
-                }
-            };
-            match password {
-                Some(password) => logins.push((credential.clone(), password)),
-                None => {
-                    warn!(
-                        ensemble = %name,
-                        credential = credential.user,
-                        scope = %credential.scope,
-                        "could not read the password of a credential"
-                    )
-                }
-            }
-        }
-        logins
-    }
-
-    /// Returns whether the credential stands for the SASL user of OpenSaola's package.
-    ///
-    /// It must name the ensemble. A wider one was added for Menagerie's own ensembles, and must not
-    /// grant more than that.
-    fn is_platform_user(&self, name: &EnsembleName, credential: &Credential) -> bool {
-        credential.scheme == Scheme::Super
-            && matches!(credential.scope, Scope::Ensemble(_))
-            && self
-                .state
-                .observed(name)
-                .is_some_and(|observed| observed.driver == DriverKind::OpenSaola)
-    }
-
-    /// Returns `None` if a member refuses the login. That would cost the session, and with it the
-    /// znodes that anyone may read.
-    async fn login_of_middleware(
-        &self,
-        name: &EnsembleName,
-        credential: &Credential,
-        hosts: &Hosts,
-    ) -> Option<Login> {
-        let live = self
-            .platform_login(&*self.clusters.find(&name.cluster)?, name)
-            .await
-            .ok_or_debug("could not read the platform's login")?;
-        let result = timeout(
-            LOGIN_CHECK_TIMEOUT,
-            login::first_accepts_sasl(hosts, &live.user, &live.password),
-        )
-        .await;
-        if result == Ok(Some(false)) {
-            return None;
-        }
-        let credential = Credential { scheme: Scheme::Sasl, user: live.user, ..credential.clone() };
-        Some((credential, live.password))
-    }
-
-    async fn super_password(&self, name: &EnsembleName) -> Option<SecretString> {
-        let secret = self.state.observed(name)?.super_secret.clone()?;
-        self.clusters
-            .find(&name.cluster)?
-            .read_super_secret(&name.namespace, &secret)
-            .await
-            .ok_or_debug("could not read the superuser's Secret")
-    }
-
-    /// Like [`Self::hosts_of`], but never with the plaintext port of a member that has TLS.
-    pub async fn hosts_for_passwords(&self, name: &EnsembleName) -> Hosts {
-        self.hosts(name, &TlsPolicy::for_passwords(), None).await
-    }
-
-    /// Returns the members to try, in order, with the handles that keep them reachable. For
-    /// sessions that send no password.
-    pub async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
-        self.hosts(name, &TlsPolicy::default(), None).await
-    }
-
-    /// Returns the routes to one member for a session that only reads the root. The last is the one
-    /// that asks least of the client.
-    ///
-    /// Stored credentials are used only if asked for, or if the member needs TLS, because they may
-    /// be meant for other ensembles.
-    pub(crate) async fn routes_to(
-        &self,
-        name: &EnsembleName,
-        member: &Member,
-        with_credentials: bool,
-    ) -> Hosts {
-        let usable = self.access.usable_credentials(name);
-        let mut stored = self.select_credentials(
-            &usable,
-            &global_rights(BACKUP_ROLES),
-            name,
-            &ZnodePath::root(),
-        );
-        stored.retain(|encrypted| match encrypted.credential.scheme {
-            Scheme::Tls => with_credentials || self.is_tls_only(name, member),
-            Scheme::Sasl => with_credentials,
-            Scheme::Digest | Scheme::Super => false,
-        });
-        let mut routes = self.hosts(name, &self.tls_policy(name, &stored), Some(&member.pod)).await;
-        stored.retain(|encrypted| encrypted.credential.scheme == Scheme::Sasl);
-        if let Some((credential, password)) = self.logins(name, &stored).await.pop() {
-            let login = SaslLogin { user: credential.user, password };
-            for host in &mut routes.hosts {
-                host.sasl.get_or_insert_with(|| login.clone());
-            }
-        }
-        routes
-    }
-
-    async fn hosts(&self, name: &EnsembleName, tls_policy: &TlsPolicy, pod: Option<&str>) -> Hosts {
-        let mut hosts = Vec::new();
-        let mut endpoints = Vec::new();
-        let mut members = self.connectable_members(name);
-        members.retain(|member| pod.is_none_or(|pod| member.pod == pod));
-        let secured = self.secured_access(name, &members).await;
-        // A stored certificate may be for other ensembles of its scope, with another CA.
-        let own_tls = if tls_policy.is_used() { self.own_tls_transport(name).await } else { None };
-        for transport in tls_policy.transports().into_iter().chain(own_tls.map(Some)) {
-            for member in &members {
-                let access = secured.for_pod(&member.pod);
-                let transport = transport.clone().or(access.transport);
-                let avoids_tls = access.has_tls && transport.is_none();
-                let sends_password = tls_policy.has_passwords || access.sasl.is_some();
-                if avoids_tls && sends_password {
-                    continue;
-                }
-                if let Some((host, endpoint)) = self.resolve_host(name, member, transport).await {
-                    hosts.push(Host { sasl: access.sasl, ..host });
-                    endpoints.push(endpoint);
-                }
-            }
-        }
-        if pod.is_none() {
-            for (host, endpoint) in self.entry_hosts(name, tls_policy, &members).await {
-                hosts.push(host);
-                endpoints.push(endpoint);
-            }
-        }
-        Hosts { hosts, resources: Box::new(endpoints) }
-    }
-
-    async fn resolve_host(
-        &self,
-        name: &EnsembleName,
-        member: &Member,
-        transport: Option<(u16, Tls)>,
-    ) -> Option<(Host, MemberEndpoint)> {
-        let observed = self.state.observed(name)?;
-        let uses_tls = transport.is_some();
-        let (port, tls) = match transport {
-            Some((port, tls)) => (port, Some(tls)),
-            None => (observed.client_port, None),
-        };
-        let endpoint = match &observed.addresses {
-            Some(addresses) => {
-                addresses::open_endpoint(name, addresses.member(&member.pod)?, tls).await?
-            }
-            None => {
-                let ip = member.facts.as_ref().and_then(|facts| facts.ip.clone());
-                let target = PodPort {
-                    namespace: name.namespace.clone(),
-                    pod: member.pod.clone(),
-                    ip,
-                    port,
-                };
-                self.clusters.route(&name.cluster)?.endpoint(target, tls).await.ok()?
-            }
-        };
-        let version = member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version));
-        let supports_multi_read = version.is_some_and(|number| number >= (3, 6, 0));
-        let lacks_create2 = version.is_some_and(|number| number < (3, 5, 0));
-        Some((
-            Host {
-                pod: member.pod.clone(),
-                address: endpoint.address,
-                uses_tls,
-                supports_multi_read,
-                lacks_create2,
-                sasl: None,
-            },
-            endpoint,
-        ))
-    }
-
-    pub(crate) fn connectable_members(&self, name: &EnsembleName) -> Vec<Member> {
-        let mut members = self
-            .state
-            .statuses
-            .find(name)
-            .map(|row| row.status.members.clone())
-            .unwrap_or_default();
-        members.retain(|member| {
-            member.state.is_serving()
-                || member.state == MemberState::ReadOnly
-                || self.is_tls_only(name, member)
-                || self.accepts_sessions(name, member)
-        });
-        let prefers_serving = match name.kind() {
-            EnsembleKind::ByAddress => true,
-            EnsembleKind::Kubernetes | EnsembleKind::Tenant => false,
-        };
-        members.sort_by_key(|member| {
-            (
-                prefers_serving && !member.state.is_serving(),
-                member.state == MemberState::ReadOnly,
-                member.state == MemberState::Leader,
-            )
-        });
-        members
-    }
-
-    /// Fetches the user from the ensemble's `Middleware`.
-    pub async fn platform_login(
-        &self,
-        cluster: &Cluster,
-        name: &EnsembleName,
-    ) -> Result<LiveLogin, WriteError> {
-        let gone = || WriteError::NotFound { object: format!("Middleware {}", name.name) };
-        let (status, observed) = self.lookup.ensemble_state(name).map_err(|_| gone())?;
-        cluster
-            .fetch_login(
-                &name.namespace,
-                &observed.size.as_ref().ok_or_else(gone)?.name,
-                &status.uid,
-            )
-            .await
     }
 }
