@@ -1,18 +1,14 @@
-//! Makes an exact backup: copies one member's files into the archive, and replays what was stored.
-//! If that fails, tries another snapshot or member.
+//! Begins exact backups, and records their progress and their result.
 
-use std::{io, mem, sync::Arc, time::Duration};
+mod copy;
 
-use menagerie_backup::{
-    Copied, Error as FileError, Files, Folder, Keys, Manifest, RemoteFile, Summary, Volume,
-    write_backup,
-};
+use std::{mem, sync::Arc, time::Duration};
+
+use menagerie_backup::{Copied, Error as FileError, Folder, Summary, Volume};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, LogError, Result},
 };
-use menagerie_datadir::has_reached;
-use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
     audit::AuditAction,
@@ -27,11 +23,10 @@ use tokio::time::{Instant, sleep, timeout_at};
 use tracing::{info, warn};
 use uuid::Uuid;
 
+use self::copy::BackupCopy;
 use super::{
-    backup_key,
-    blocking::{self, Runtime, Size, WriteFailure},
+    blocking::{Runtime, Size},
     member::MemberFiles,
-    point::StoredPoint,
     upload_folder::UploadFolder,
 };
 use crate::backups::{BackupService, blocked};
@@ -40,8 +35,6 @@ use crate::backups::{BackupService, blocked};
 pub(super) const UPLOAD_SOURCE: &str = "upload";
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 const MEMBER_WAIT: Duration = Duration::from_secs(10);
-/// The newest snapshot may still be being written.
-const MAX_TRIED_SNAPSHOTS: usize = 3;
 /// Logs that are purged faster than they are shipped would otherwise cause one backup after
 /// another.
 const MIN_GAP_INTERVAL_MS: i64 = 600_000;
@@ -354,12 +347,6 @@ pub(super) fn check_epoch(zxid: Zxid) -> Result<(), FileError> {
     }
 }
 
-/// Returns whether the replay has reached the newest uploaded snapshot. If not, an older one was
-/// used, and writes are missing.
-fn is_whole_upload(files: &Files, reached: Zxid) -> bool {
-    files.snapshots.last().is_some_and(|(newest, _)| has_reached(reached, *newest))
-}
-
 fn first_link(name: &EnsembleName, backup: &ExactBackup, copied: Copied) -> LogChain {
     LogChain {
         id: 0,
@@ -374,178 +361,5 @@ fn first_link(name: &EnsembleName, backup: &ExactBackup, copied: Copied) -> LogC
         idle_zxid: Zxid(0),
         is_open: true,
         error: None,
-    }
-}
-
-/// Orders the copies of several members. The greater is the better.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Rank {
-    is_verified: bool,
-    zxid: Zxid,
-}
-
-struct BackupCopy<'a> {
-    service: &'a BackupService,
-    name: &'a EnsembleName,
-    started: &'a ExactBackup,
-    archive: Arc<dyn Archive>,
-    keys: Keys,
-    size: Size,
-}
-
-impl BackupCopy<'_> {
-    /// Whether the members are stopped, and sorted by their newest write.
-    fn is_before_restore(&self) -> bool {
-        self.started.cause == BackupCause::Restore
-    }
-
-    /// Stops at the first verified copy that no later member can beat. Otherwise takes the best,
-    /// because the digest also depends on the server's charset, and a doubtful backup is better
-    /// than none.
-    async fn try_members(&self, members: &[Candidate]) -> Result<(ExactBackup, Copied), Failure> {
-        let mut reasons = Vec::new();
-        let mut is_in_data = true;
-        let mut best: Option<(Rank, &Source)> = None;
-        // Each attempt overwrites the file, so this is the best copy only if that came last.
-        let mut stored = None;
-        for Candidate { source: member, last_write } in members {
-            if best.is_some_and(|(rank, _)| rank.is_verified && rank.zxid >= *last_write) {
-                break;
-            }
-            stored = None;
-            match self.try_member(member).await {
-                Ok((backup, copied)) => {
-                    let zxid = if self.is_before_restore() { backup.zxid } else { Zxid(0) };
-                    let rank = Rank { is_verified: !backup.is_doubtful(), zxid };
-                    if best.is_none_or(|(best, _)| rank > best) {
-                        best = Some((rank, member));
-                        stored = Some((backup, copied));
-                    }
-                }
-                Err(WriteFailure::Store(error)) => {
-                    return Err(Failure::other(format!("could not store it: {error}")));
-                }
-                // The next member may lack this one's last writes.
-                Err(WriteFailure::Source(error))
-                    if self.is_before_restore() && !error.is_in_data() =>
-                {
-                    return Err(Failure::other(error));
-                }
-                Err(WriteFailure::Source(error)) => {
-                    is_in_data &= error.is_in_data();
-                    reasons.push(format!("{}: {error}", member.name()));
-                }
-            }
-        }
-        match (stored, best) {
-            (Some(done), _) => self.check_ensemble(done),
-            (None, Some((_, member))) => {
-                self.check_ensemble(self.try_member(member).await.map_err(Failure::other)?)
-            }
-            (None, None) => Err(Failure { reason: reasons.join("; "), is_in_data }),
-        }
-    }
-
-    /// Pods are addressed by name, so they could be those of a new ensemble by now.
-    fn check_ensemble(
-        &self,
-        (backup, copied): (ExactBackup, Copied),
-    ) -> Result<(ExactBackup, Copied), Failure> {
-        if self.service.ownership(self.name, &backup) == Ownership::Earlier {
-            return Err(Failure::other("the ensemble was deleted"));
-        }
-        Ok((backup, copied))
-    }
-
-    async fn try_member(&self, member: &Source) -> Result<(ExactBackup, Copied), WriteFailure> {
-        let unreachable = |error: io::Error| WriteFailure::Source(error.into());
-        // In this order: a snapshot that is whole when it is listed has no write beyond the zxid.
-        let source = member.clone();
-        let listed = blocking::run(move |runtime| Ok(source.into_volume(runtime).list()?));
-        let files = Files::from(listed.await.map_err(WriteFailure::Source)?);
-        let committed = if self.started.cause.is_of_stopped_server() {
-            None
-        } else {
-            Some(self.service.committed_zxid(self.name, member.name()).await.map_err(unreachable)?)
-        };
-        let mut first_error = None;
-        for snapshot in files.snapshots.iter().rev().take(MAX_TRIED_SNAPSHOTS) {
-            match self.try_snapshot(member, &files, snapshot, committed.map(|(zxid, _)| zxid)).await
-            {
-                Ok((_, summary))
-                    if self.started.cause == BackupCause::Upload
-                        && !is_whole_upload(&files, summary.zxid) =>
-                {
-                    break;
-                }
-                Ok((copied, summary)) => {
-                    if self.started.cause == BackupCause::Upload {
-                        check_epoch(summary.zxid).map_err(WriteFailure::Source)?;
-                    }
-                    let asked_at = committed.map_or(self.started.at, |(_, at)| at);
-                    let backup = finish(
-                        self.started.clone(),
-                        member.name(),
-                        self.size.bytes(),
-                        asked_at,
-                        summary,
-                    );
-                    return Ok((backup, copied));
-                }
-                Err(WriteFailure::Source(error)) if error.is_in_data() => {
-                    first_error = first_error.or(Some(error))
-                }
-                Err(failure) => return Err(failure),
-            }
-        }
-        Err(WriteFailure::Source(first_error.unwrap_or(FileError::NoSnapshot)))
-    }
-
-    async fn try_snapshot(
-        &self,
-        member: &Source,
-        files: &Files,
-        snapshot: &(Zxid, RemoteFile),
-        committed: Option<Zxid>,
-    ) -> Result<(Copied, Summary), WriteFailure> {
-        let key = backup_key(self.name, self.started);
-        let manifest = Manifest::new(
-            self.name.to_string(),
-            self.started.ensemble_uid.clone(),
-            member.name().to_owned(),
-            self.started.at,
-        );
-        let member = member.clone();
-        let files = files.clone();
-        let snapshot = snapshot.clone();
-        let keys = self.keys.clone();
-        self.size.reset();
-        let copied =
-            blocking::put(&*self.archive, &key, self.size.clone(), move |runtime, target| {
-                write_backup(
-                    &mut *member.into_volume(runtime),
-                    &files,
-                    &snapshot,
-                    committed,
-                    manifest,
-                    &keys,
-                    target,
-                )
-            });
-        let copied = copied.await?;
-
-        let point = StoredPoint::at_backup(
-            self.name,
-            &ExactBackup { zxid: copied.last.zxid, ..self.started.clone() },
-        );
-        let open = point.opener(self.archive.clone(), self.keys.clone());
-        let summary = blocking::run(move |runtime| open(&runtime).summarize_backup());
-        match summary.await {
-            Ok(summary) => Ok((copied, summary)),
-            Err(error) if error.is_in_data() => Err(WriteFailure::Source(error)),
-            Err(error) => Err(WriteFailure::Store(io::Error::other(format!(
-                "it can't be read back: {error}"
-            )))),
-        }
     }
 }
