@@ -140,7 +140,7 @@ impl BackupService {
     }
 
     /// Returns whether a policy or an administrator has turned on the backups of any ensemble.
-    pub(crate) fn has_any_mode(&self) -> bool {
+    pub(super) fn has_any_mode(&self) -> bool {
         let modes = self.cache.modes.borrow();
         !modes.ensembles.is_empty() || !modes.policies.is_empty()
     }

@@ -58,7 +58,7 @@ pub fn from_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
 }
 
 /// Returns how many steps each counter will still be behind after the writes.
-pub(crate) async fn missing_after(
+pub(super) async fn missing_after(
     session: &Session,
     counters: &[Counter],
     writes: &[Write],
@@ -80,7 +80,7 @@ pub(crate) async fn missing_after(
 }
 
 /// Returns the parents among these writes whose counters won't be carried over.
-pub(crate) async fn lost_by_writes(
+pub(super) async fn lost_by_writes(
     session: &Session,
     writes: &[Write],
 ) -> Result<Vec<ZnodePath>, ZnodeAccessError> {

@@ -134,7 +134,7 @@ pub fn without_skipped(
 }
 
 /// Removes the children that are among the newest by now from a batch that has waited as a request.
-pub(crate) async fn without_newest(
+pub(super) async fn without_newest(
     session: &Session,
     parent: &ZnodePath,
     filter: &ClearFilter,

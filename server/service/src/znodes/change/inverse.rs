@@ -83,7 +83,7 @@ impl Inverse {
 }
 
 /// Returns why one of these deletes couldn't be undone, even in a part of its own. Reads no data.
-pub(crate) async fn find_obstacle(
+pub(super) async fn find_obstacle(
     session: &Session,
     deletes: &[Write],
 ) -> Result<Option<NoUndo>, ZnodeAccessError> {

@@ -32,7 +32,7 @@ pub(crate) async fn read_tree(
 
 /// Reads a subtree with its data. If `is_move`, the paths of the deletes also count towards the
 /// size limit.
-pub(crate) async fn read_for_copy(
+pub(super) async fn read_for_copy(
     session: &Session,
     from: &ZnodePath,
     to: &ZnodePath,
@@ -90,7 +90,7 @@ async fn read(
 /// because a copy has no owning session.
 ///
 /// The data is moved out of `znodes`.
-pub(crate) async fn copy_writes(
+pub(super) async fn copy_writes(
     session: &Session,
     from: &ZnodePath,
     to: &ZnodePath,
