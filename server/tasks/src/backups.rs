@@ -30,6 +30,7 @@ const PARALLEL_BACKUPS: usize = 3;
 const PARALLEL_SHIPMENTS: usize = 8;
 const SHIP_POLL_INTERVAL: Duration = Duration::from_secs(1);
 const REHEARSAL_POLL_INTERVAL: Duration = Duration::from_secs(2);
+const UNREADABLE_RETRY_DELAY: Duration = Duration::from_secs(6 * 3600);
 
 #[derive(Clone, Copy)]
 enum Format {
@@ -74,9 +75,16 @@ async fn scan_once(services: &Services) {
     retry::until_ok(POLL_INTERVAL, || backups.scan_store_for_new_database()).await;
 }
 
+/// Returns once every backup of an earlier release has been checked.
 async fn check_older(services: &Services) {
     let backups = services.backups();
-    retry::until_ok(POLL_INTERVAL, || backups.check_older_backups(None)).await;
+    loop {
+        let unreadable = retry::until_ok(POLL_INTERVAL, || backups.check_older_backups(None)).await;
+        if unreadable.is_empty() {
+            return;
+        }
+        sleep(UNREADABLE_RETRY_DELAY).await;
+    }
 }
 
 async fn rehearse(services: Services) {
