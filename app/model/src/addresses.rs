@@ -14,10 +14,6 @@ impl EnsembleName {
     pub fn by_address(group: impl Into<String>, name: impl Into<String>) -> Self {
         Self::new(BY_ADDRESS, group, name)
     }
-
-    pub fn is_by_address(&self) -> bool {
-        self.cluster == BY_ADDRESS
-    }
 }
 
 /// Why Menagerie sees less of such an ensemble than it could.

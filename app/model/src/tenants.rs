@@ -45,15 +45,6 @@ impl EnsembleName {
         )
     }
 
-    pub fn is_tenant(&self) -> bool {
-        self.name.starts_with(TENANT_PREFIX)
-    }
-
-    /// Returns whether its members are pods of its own.
-    pub fn has_pods(&self) -> bool {
-        !self.is_by_address() && !self.is_tenant()
-    }
-
     /// Returns the name that a tenant's team has chosen.
     pub fn short_name(&self) -> &str {
         self.name.strip_prefix(TENANT_PREFIX).unwrap_or(&self.name)
