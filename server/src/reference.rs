@@ -10,6 +10,7 @@ use clap::{Arg, ArgAction, Command, CommandFactory};
 use menagerie_core::config::Config;
 use menagerie_i18n::ENGLISH;
 use menagerie_model::{
+    IntoEnumIterator,
     alerts::{Rule, RuleSettings},
     error::AppError,
 };
@@ -256,7 +257,7 @@ fn chart_values_reference_is_current() {
 
 #[test]
 fn alert_rules_reference_is_current() {
-    let rows = Rule::ALL.map(|rule| {
+    let rows = Rule::iter().map(|rule| {
         let mut condition = ENGLISH.alert_condition(
             rule,
             RuleSettings { limit: rule.limit(), for_s: rule.for_s(), is_off: false },

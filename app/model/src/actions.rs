@@ -27,7 +27,7 @@ pub mod upgrade;
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoEnumIterator, IntoStaticStr, VariantArray};
 
-use crate::{Verb, actions::intent::Intent, audit::AuditAction, variants::variants};
+use crate::{Verb, actions::intent::Intent, audit::AuditAction};
 
 /// An action on an ensemble. `docs/development/actions.md` explains how to add one.
 #[derive(
@@ -84,8 +84,6 @@ pub enum ActionKind {
 }
 
 impl ActionKind {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// The actions on an existing ensemble, in the order that its page and the REST API list them.
     pub const MENU: [ActionKind; 16] = [
         ActionKind::Recover,

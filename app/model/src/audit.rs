@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 pub use target::AuditTarget;
 
-use crate::{EnsembleName, OperationId, Timestamp, variants::variants};
+use crate::{EnsembleName, OperationId, Timestamp};
 
 /// An attempted action. For operations, znodes and backups, the event records the request, whatever
 /// its result.
@@ -205,7 +205,7 @@ impl AuditAction {
             matches!(Self::VARIANTS.last(), Some(Self::Unreadable)),
             "`Unreadable` must be the last variant"
         );
-        variants()
+        *Self::VARIANTS.first_chunk().expect("one variant is left out")
     };
 
     pub fn from_key(key: &str) -> Option<Self> {
@@ -238,10 +238,6 @@ pub enum AuditResult {
     Refused,
     /// Attempted without success.
     Failed,
-}
-
-impl AuditResult {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// An audit event. An action and its outcome are stored as two rows but shown as one event.

@@ -4,8 +4,6 @@
 
 use strum::{EnumIter, IntoEnumIterator, VariantArray};
 
-use crate::variants::variants;
-
 /// The cookie that stores the user's choice.
 pub const COOKIE: &str = "language";
 
@@ -20,8 +18,6 @@ pub enum Language {
 }
 
 impl Language {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the BCP 47 tag, for `<html lang>` and the cookie.
     pub const fn tag(self) -> &'static str {
         match self {

@@ -33,7 +33,6 @@ pub mod tenants;
 pub mod timeline;
 pub mod timestamp;
 pub mod uid;
-pub mod variants;
 pub mod znodes;
 pub mod zxid;
 

@@ -5,12 +5,12 @@ use menagerie_model::{
     alerts::{Alert, Evidence, Rule},
     ensemble::{client_problem::ClientProblem, finding::Finding, server_fault::Cure},
 };
-use strum::{EnumIter, VariantArray};
+use strum::VariantArray;
 
 use crate::{Href, help_page};
 
 /// A page or section of the manual that says what to do about a problem.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub enum Runbook {
     /// The list of all runbooks.
     Index,
@@ -44,8 +44,6 @@ pub enum Runbook {
 }
 
 impl Runbook {
-    pub const ALL: &[Self] = Self::VARIANTS;
-
     /// Returns its file below `docs`, with the anchor if it is a section.
     pub const fn target(self) -> &'static str {
         match self {

@@ -10,10 +10,10 @@ pub mod what_if;
 
 use menagerie_model::{
     EnsembleName, Health, Maintenance, QuorumBar, Timestamp, clusters::ClusterState,
-    ensemble::driver::DriverKind, operations::OperationRow, variants::variants,
+    ensemble::driver::DriverKind, operations::OperationRow,
 };
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 /// Rows on one page.
 pub const PAGE_ROWS: u32 = 100;
@@ -49,18 +49,7 @@ pub struct FleetQuery {
 
 /// Columns that the fleet can be sorted by.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Serialize,
-    Deserialize,
-    EnumString,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -85,9 +74,6 @@ pub enum Sort {
 }
 
 impl Sort {
-    /// All columns, in the order of the table.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the column with this key, or `Health` for an unknown key.
     pub fn from_key(key: &str) -> Self {
         key.parse().unwrap_or_default()

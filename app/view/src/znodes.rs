@@ -10,10 +10,7 @@ pub mod reason;
 pub mod search;
 pub mod usage;
 
-use menagerie_model::{
-    variants::variants,
-    znodes::{Child, DataFormat, ZnodePath},
-};
+use menagerie_model::znodes::{Child, DataFormat, ZnodePath};
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoStaticStr, VariantArray};
 
@@ -47,10 +44,6 @@ pub enum DisplayMode {
     Hex,
     /// A hex dump of compressed data, as it is stored.
     Raw,
-}
-
-impl DisplayMode {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// The compression format of znode data.

@@ -13,6 +13,7 @@ use std::{cmp::Reverse, collections::HashMap};
 
 use menagerie_datadir::{Change, SessionId, Transaction};
 use menagerie_model::{
+    VariantArray,
     ensemble::writes::{WriteCount, WriteKind, WrittenPath},
     znodes::ZnodePath,
 };
@@ -45,8 +46,8 @@ pub struct WriteTree {
 /// The writes at and below one path.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct WriteSummary {
-    /// In the order of [`WriteKind::ALL`].
-    pub kinds: [WriteCount; WriteKind::ALL.len()],
+    /// In the order of [`WriteKind`].
+    pub kinds: [WriteCount; WriteKind::VARIANTS.len()],
     /// Those with the most bytes, first.
     pub children: Vec<WrittenPath>,
     pub sessions: Vec<(SessionId, WriteCount)>,
@@ -58,7 +59,7 @@ pub struct WriteSummary {
 #[derive(Default)]
 struct Node {
     /// Includes the descendants.
-    kinds: [WriteCount; WriteKind::ALL.len()],
+    kinds: [WriteCount; WriteKind::VARIANTS.len()],
     /// The writes that no child has.
     sessions: HashMap<SessionId, WriteCount>,
     children: HashMap<Box<str>, Box<Node>>,

@@ -13,7 +13,7 @@ use menagerie_core::{
 use menagerie_integrations::{oidc::OidcProvider, prometheus::Prometheus};
 use menagerie_kubernetes::{Cluster, required_permissions};
 use menagerie_model::{
-    Permission,
+    IntoEnumIterator, Permission,
     actions::{ActionKind, restore::EXEC},
     ensemble::driver::DriverKind,
 };
@@ -210,7 +210,7 @@ fn describe_allowed_actions(missing: &[Permission]) -> String {
             .any(|permission| missing.contains(permission))
     };
     let (allowed, denied): (Vec<ActionKind>, Vec<ActionKind>) =
-        ActionKind::ALL.into_iter().partition(allowed);
+        ActionKind::iter().partition(allowed);
     let names = |actions: &[ActionKind]| {
         actions.iter().map(|action| action.into_str()).collect::<Vec<_>>().join(", ")
     };

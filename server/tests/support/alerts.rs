@@ -1,7 +1,7 @@
 //! Servers that alert on the shared ensemble.
 
 use menagerie_core::config::{AlertsConfig, ClusterConfig, ReceiverConfig};
-use menagerie_model::alerts::Rule;
+use menagerie_model::{IntoEnumIterator, alerts::Rule};
 use serde_json::{Value, json};
 
 use super::{
@@ -32,7 +32,7 @@ pub async fn start_with_rules_off(
     let server = start_replica(database, receivers).await;
     server.sign_in().await;
     let admin = api_client(&server, "admin", "*").await;
-    for rule in Rule::ALL {
+    for rule in Rule::iter() {
         assert_eq!(
             admin
                 .post("/alert-thresholds", &json!({"scope": "*", "rule": rule.key(), "off": true}))

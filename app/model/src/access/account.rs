@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::Binding;
-use crate::{Timestamp, variants::variants};
+use crate::Timestamp;
 
 /// An account's UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -38,10 +38,6 @@ pub enum AccountKind {
     User,
     /// A service account, which has tokens and no password.
     Service,
-}
-
-impl AccountKind {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// An account in the list of users.

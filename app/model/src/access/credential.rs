@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::{Rights, Scope, Verb};
-use crate::{EnsembleName, variants::variants, znodes::ZnodePath};
+use crate::{EnsembleName, znodes::ZnodePath};
 
 /// A credential's UUID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -39,8 +39,6 @@ pub enum Scheme {
 }
 
 impl Scheme {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns whether the user must enter a name and a secret for this scheme.
     pub const fn needs_secret(self) -> bool {
         !matches!(self, Scheme::Super)

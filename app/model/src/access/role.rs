@@ -3,8 +3,6 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
-use crate::variants::variants;
-
 /// An action that a role can grant.
 #[derive(
     Clone,
@@ -60,9 +58,6 @@ pub enum Verb {
 }
 
 impl Verb {
-    /// All verbs, in the order of the role table's columns.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns whether the verb applies to znodes, and so can be limited to a path.
     pub const fn is_znode_verb(self) -> bool {
         matches!(self, Verb::ZnodeRead | Verb::ZnodeWrite | Verb::ZnodeDelete)

@@ -1,17 +1,15 @@
 //! The form that expands an ensemble's volumes, and the claims that it shows.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, VariantArray};
+use strum::EnumIter;
 
-use crate::{Uid, kubernetes::quantity::Quantity, variants::variants};
+use crate::{Uid, kubernetes::quantity::Quantity};
 
 /// The claim template of Menagerie's own StatefulSets.
 pub const DATA_TEMPLATE: &str = "data";
 
 /// One of a member's volumes.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumIter, VariantArray,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumIter)]
 #[serde(rename_all = "snake_case")]
 pub enum VolumePurpose {
     #[default]
@@ -21,8 +19,6 @@ pub enum VolumePurpose {
 }
 
 impl VolumePurpose {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     pub const fn key(self) -> &'static str {
         match self {
             Self::Data => "data",

@@ -2,12 +2,11 @@
 //! effect.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use crate::{
     Uid,
     ensemble::{driver::RolloutBlocker, member::Member},
-    variants::variants,
 };
 
 /// The party that performs a rolling restart.
@@ -23,7 +22,6 @@ use crate::{
     EnumString,
     IntoStaticStr,
     EnumIter,
-    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -40,9 +38,6 @@ pub enum RestartBy {
 }
 
 impl RestartBy {
-    /// All variants, the safest first.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Parses a key. An empty key selects the default.
     pub fn from_key(key: &str) -> Option<Self> {
         if key.is_empty() { Some(RestartBy::Menagerie) } else { key.parse().ok() }

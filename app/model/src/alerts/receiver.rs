@@ -7,9 +7,9 @@ mod host;
 pub use event::{AuditRecord, Event};
 pub use host::{AllowedHost, HostPattern, HostPatternError, Network};
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
-use crate::{access::Scope, alerts::Severity, kubernetes::selector::Selector, variants::variants};
+use crate::{access::Scope, alerts::Severity, kubernetes::selector::Selector};
 
 /// A receiver's protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, IntoStaticStr)]
@@ -86,7 +86,6 @@ impl ReceiverKind {
     EnumString,
     IntoStaticStr,
     EnumIter,
-    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -98,10 +97,6 @@ pub enum Topic {
     Operations,
     /// Every audit row.
     Audit,
-}
-
-impl Topic {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// A console receiver, without its URL and secret. Stored as JSON: new fields need a default, and

@@ -4,10 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator, IntoStaticStr, VariantArray};
 
-use crate::{
-    ensemble::{client_problem::ClientProblem, gauge::Gauge},
-    variants::variants,
-};
+use crate::ensemble::{client_problem::ClientProblem, gauge::Gauge};
 
 /// An alert rule. Among the first five, the most severe supersedes the others.
 ///
@@ -93,9 +90,6 @@ struct Definition {
 }
 
 impl Rule {
-    /// All rules, in declaration order.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     const fn definition(self) -> Definition {
         use Severity::{Critical, Warning};
         let (key, severity, for_s, threshold) = match self {

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumString, IntoStaticStr};
 
 use super::BackupState;
-use crate::{Timestamp, Uid, Zxid, variants::variants};
+use crate::{Timestamp, Uid, Zxid};
 
 /// The metadata of one exact backup.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -103,19 +103,7 @@ pub fn file_name(at: Timestamp, is_encrypted: bool) -> String {
 }
 
 /// Why an exact backup was made.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    Serialize,
-    Deserialize,
-    EnumString,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum BackupCause {
@@ -135,8 +123,6 @@ pub enum BackupCause {
 }
 
 impl BackupCause {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns whether the logs were copied to their end, because no running server told what is
     /// committed.
     pub const fn is_of_stopped_server(self) -> bool {

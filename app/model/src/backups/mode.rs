@@ -4,9 +4,9 @@
 //! None of the three can turn off what another has turned on.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
-use crate::{access::Scope, variants::variants};
+use crate::access::Scope;
 
 /// What a policy or an administrator asks for, weakest first. Menagerie chooses the kind of backup.
 #[derive(
@@ -22,7 +22,6 @@ use crate::{access::Scope, variants::variants};
     EnumString,
     IntoStaticStr,
     EnumIter,
-    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -33,7 +32,6 @@ pub enum BackupMode {
 }
 
 impl BackupMode {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
     /// Stands for an ensemble that has no mode of its own.
     pub const INHERITED: &str = "inherited";
 

@@ -10,7 +10,6 @@ use strum::{EnumIter, VariantArray};
 use crate::{
     MyId,
     ensemble::{explanation::Clue, gauge::Gauge},
-    variants::variants,
     znodes::{change::QuotaLimit, usage::PACKET_LIMIT},
 };
 
@@ -98,10 +97,6 @@ pub enum LoadKind {
     NewSessions,
     Watches,
     Ephemerals,
-}
-
-impl LoadKind {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 impl ClientProblem {

@@ -2,9 +2,9 @@
 //! `operator_problem` for the states that operators get stuck in.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoEnumIterator, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoEnumIterator, IntoStaticStr};
 
-use crate::{Timestamp, variants::variants};
+use crate::Timestamp;
 
 /// The driver of an ensemble, determined by the topmost owner object that a driver recognises.
 #[derive(
@@ -22,7 +22,6 @@ use crate::{Timestamp, variants::variants};
     EnumString,
     IntoStaticStr,
     EnumIter,
-    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -53,10 +52,6 @@ impl DriverKind {
         DriverKind::Pravega,
         DriverKind::Stackable,
     ];
-
-    /// All drivers, topmost layer first. If two objects share a name, the one with the earlier
-    /// driver keeps the unqualified name.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
     /// Returns whether a member opens a session to make itself a voter before its pod is Ready, as
     /// the start script of the pravega images does.

@@ -1,12 +1,12 @@
 //! The member metrics that users alert on. This is their single source for alerts, forecasts and
 //! `/metrics`.
 
-use strum::{EnumIter, VariantArray};
+use strum::EnumIter;
 
-use crate::{Member, MemberState, Timestamp, ensemble::heap, timestamp::DAY, variants::variants};
+use crate::{Member, MemberState, Timestamp, ensemble::heap, timestamp::DAY};
 
 /// A member metric.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum Gauge {
     Serving,
     ResponseAge,
@@ -57,8 +57,6 @@ impl Unit {
 }
 
 impl Gauge {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     pub const fn unit(self) -> Unit {
         match self {
             Self::Serving

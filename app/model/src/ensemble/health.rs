@@ -4,8 +4,6 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
-use crate::variants::variants;
-
 /// The health of an ensemble, worst first. The fleet page sorts in this order.
 #[derive(
     Clone,
@@ -43,9 +41,6 @@ pub enum Health {
 }
 
 impl Health {
-    /// All levels, worst first.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     pub const fn needs_attention(self) -> bool {
         matches!(self, Health::NoQuorum | Health::AtRisk | Health::Degraded | Health::Unknown)
     }

@@ -1,9 +1,9 @@
 //! Entries of the members' logs.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr};
 
-use crate::{MyId, ServerFault, Timestamp, variants::variants};
+use crate::{MyId, ServerFault, Timestamp};
 
 /// The severity of a log entry.
 #[derive(
@@ -18,7 +18,6 @@ use crate::{MyId, ServerFault, Timestamp, variants::variants};
     Deserialize,
     IntoStaticStr,
     EnumIter,
-    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -31,11 +30,6 @@ pub enum LogLevel {
     Warn,
     /// ERROR and FATAL.
     Error,
-}
-
-impl LogLevel {
-    /// All levels, least severe first.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// A recognised ZooKeeper log message.

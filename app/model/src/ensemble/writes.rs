@@ -8,7 +8,7 @@ use std::{
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoStaticStr, VariantArray};
 
-use crate::{Timestamp, variants::variants};
+use crate::Timestamp;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct WriteCount {
@@ -61,10 +61,6 @@ pub enum WriteKind {
     SetAcl,
     /// A request that the leader has logged as failed. It has no path.
     Failed,
-}
-
-impl WriteKind {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// The writes to a znode and everything below it, or to all siblings whose names fit a pattern.

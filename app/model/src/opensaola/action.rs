@@ -8,24 +8,13 @@
 //!   retry would remove that one.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use super::{ClusterPackages, PackageRow, PackageState};
-use crate::variants::variants;
 
 /// An action on a package.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    Serialize,
-    Deserialize,
-    EnumString,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, EnumIter,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -41,8 +30,6 @@ pub enum PackageAction {
 }
 
 impl PackageAction {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns whether the action makes sense for a package in `state`.
     pub const fn applies_to(self, state: PackageState) -> bool {
         match self {

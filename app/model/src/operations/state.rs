@@ -3,8 +3,6 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
-use crate::variants::variants;
-
 /// The lifecycle state of an operation.
 #[derive(
     Clone,
@@ -38,8 +36,6 @@ pub enum OperationState {
 }
 
 impl OperationState {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns whether the operation still locks its ensemble against other operations.
     pub const fn is_open(self) -> bool {
         matches!(self, OperationState::Queued | OperationState::Running | OperationState::Paused)
@@ -69,8 +65,4 @@ pub enum ControlRequest {
     Continue,
     /// End after the current step.
     Abort,
-}
-
-impl ControlRequest {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }

@@ -13,9 +13,9 @@ mod tests;
 use std::{iter::Sum, ops::Add};
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoEnumIterator, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, IntoStaticStr};
 
-use crate::{kubernetes::quantity::Quantity, variants::variants};
+use crate::kubernetes::quantity::Quantity;
 
 pub use claim::{
     Allocation, Allocations, CapacityClaim, CeilingCheck, CeilingExceeded, CeilingResult,
@@ -24,17 +24,7 @@ pub use claim::{
 
 /// Something that a ceiling limits. Amounts are counts, millicores or bytes.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, EnumIter,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -47,8 +37,6 @@ pub enum Resource {
 }
 
 impl Resource {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Formats an amount exactly, in the shortest form that [`Resource::parse`] reads back.
     pub fn format(self, amount: u64) -> String {
         match self {

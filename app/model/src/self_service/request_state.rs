@@ -3,8 +3,6 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
-use crate::variants::variants;
-
 /// The lifecycle state of a request.
 #[derive(
     Clone,
@@ -42,8 +40,6 @@ pub enum RequestState {
 }
 
 impl RequestState {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns whether the request still waits.
     pub const fn is_open(self) -> bool {
         matches!(self, Self::Pending | Self::Approved)

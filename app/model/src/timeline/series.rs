@@ -8,7 +8,7 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator, VariantArray};
 
-use crate::{MyId, Timestamp, VoterState, variants::variants};
+use crate::{MyId, Timestamp, VoterState};
 
 /// A recorded metric. The discriminants are stored and must not change.
 #[derive(
@@ -72,9 +72,6 @@ pub const ROLES: [VoterState; 8] = [
 ];
 
 impl Metric {
-    /// All metrics, in discriminant order.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the numeric metrics.
     pub fn charted() -> impl Iterator<Item = Self> {
         Self::iter().filter(|metric| *metric != Self::Role)

@@ -2,10 +2,10 @@
 //! default.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr};
 
 use super::{Stat, ZnodePath};
-use crate::{Timestamp, variants::variants};
+use crate::Timestamp;
 
 /// The default `jute.maxbuffer`. A Java client rejects longer responses.
 pub const PACKET_LIMIT: u64 = 0xf_ffff;
@@ -91,7 +91,7 @@ impl HighCounter {
 }
 
 /// A measure of a branch's size.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, EnumIter, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Measure {
     /// The total size of paths and data.
@@ -103,8 +103,6 @@ pub enum Measure {
 }
 
 impl Measure {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the branch's size by this measure.
     pub const fn value(self, branch: &Branch) -> u64 {
         match self {

@@ -1,8 +1,7 @@
 //! How clients connect to an ensemble, with example programs.
 
-use menagerie_model::variants::variants;
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, VariantArray};
+use strum::EnumIter;
 
 /// The local address of the port-forward command.
 pub const FORWARDED_ADDRESS: &str = "localhost:2181";
@@ -82,18 +81,7 @@ pub fn member_connect_string(hosts: &[String], namespace: &str, port: u16) -> Op
 
 /// How a client proves its identity with a password.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    Serialize,
-    Deserialize,
-    EnumIter,
-    VariantArray,
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumIter,
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Authentication {
@@ -105,8 +93,6 @@ pub enum Authentication {
 }
 
 impl Authentication {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the key used in URLs and templates.
     pub const fn key(self) -> &'static str {
         match self {

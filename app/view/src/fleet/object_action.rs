@@ -1,9 +1,8 @@
 //! Actions on ZooKeeper objects that belong to no listed ensemble, and on StatefulSets that are
 //! wrongly listed as one.
 
-use menagerie_model::variants::variants;
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumString, IntoStaticStr, VariantArray};
 
 /// An action on leftover volumes or on a StatefulSet.
 #[derive(
@@ -17,7 +16,6 @@ use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
     Deserialize,
     EnumString,
     IntoStaticStr,
-    EnumIter,
     VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
@@ -29,8 +27,4 @@ pub enum ObjectAction {
     Show,
     /// Stops showing a StatefulSet as an ensemble.
     Hide,
-}
-
-impl ObjectAction {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }

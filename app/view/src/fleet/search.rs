@@ -154,8 +154,6 @@ pub enum GlobalPage {
 }
 
 impl GlobalPage {
-    pub const ALL: &[Self] = Self::VARIANTS;
-
     pub const fn is_per_cluster(self) -> bool {
         matches!(self, Self::Publish | Self::NewOperator)
     }
@@ -207,8 +205,6 @@ pub enum Subpage {
 }
 
 impl Subpage {
-    pub const ALL: &[Self] = Self::VARIANTS;
-
     fn exists_for(self, kind: EnsembleKind) -> bool {
         match kind {
             EnsembleKind::Kubernetes => self != Self::TenantSettings,

@@ -4,10 +4,9 @@ use menagerie_model::{
     Timestamp,
     plan::{GuardFact, Plan},
     requests::{Cause, ChangeRequest, RequestId, bulk::BulkPlan},
-    variants::variants,
 };
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use super::permissions::RequestAbilities;
 use crate::requests::direct_change::DirectPreview;
@@ -29,17 +28,7 @@ pub struct RequestQuery {
 
 /// A selection of the requests that the viewer may see.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    Serialize,
-    Deserialize,
-    EnumString,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, EnumIter,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -50,10 +39,6 @@ pub enum RequestView {
     Open,
     Mine,
     All,
-}
-
-impl RequestView {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// One page of requests, newest first.

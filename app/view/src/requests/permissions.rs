@@ -6,7 +6,6 @@ use menagerie_model::{
     error::AppError,
     requests::{ChangeRequest, Subject},
     self_service::request_state::{ApprovalRefusal, RequestState},
-    variants::variants,
 };
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
@@ -161,8 +160,6 @@ pub enum RequestAction {
 }
 
 impl RequestAction {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     pub const fn applies_to(self, state: RequestState) -> bool {
         match self {
             Self::Approve => matches!(state, RequestState::Pending),

@@ -3,11 +3,10 @@
 
 use menagerie_model::{
     Timestamp,
-    variants::variants,
     znodes::{Stat, ZnodePath},
 };
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use super::{ChildrenPage, ZnodeQuery, page::ZnodePage};
 
@@ -107,9 +106,7 @@ pub struct ChildRow {
     pub stat: Option<Stat>,
 }
 
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, EnumString, IntoStaticStr, EnumIter, VariantArray,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumString, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ChildColumn {
     #[default]
@@ -118,10 +115,6 @@ pub enum ChildColumn {
     Version,
     Modified,
     Owner,
-}
-
-impl ChildColumn {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }
 
 /// The order of the table. In URLs it is the column, after a minus sign if descending.

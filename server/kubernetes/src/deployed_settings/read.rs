@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::EnvVar};
 use menagerie_model::{
+    IntoEnumIterator,
     actions::{
         adoption::{AdoptionFact, ImageFamily, Refusal},
         settings::{SettingKey, SettingsSource},
@@ -102,8 +103,7 @@ impl TemplateSettings {
             Some((key, key.normalize(value)))
         };
         DeployedSettings {
-            values: SettingKey::ALL
-                .into_iter()
+            values: SettingKey::iter()
                 .filter(|key| SOURCE.supports(*key))
                 .filter_map(value)
                 .collect(),
@@ -149,7 +149,7 @@ impl TemplateSettings {
         match self.family {
             ImageFamily::Official => self.read_words(EXTRA_CONFIG_VAR, variables)?,
             ImageFamily::Bitnami => {
-                for key in SettingKey::ALL.into_iter().filter_map(|key| line_key(key.key())) {
+                for key in SettingKey::iter().filter_map(|key| line_key(key.key())) {
                     let name = line_variable(key);
                     self.found.extend(
                         take(variables, &name)?.map(|value| (key, (Place::Variable(name), value))),
@@ -278,7 +278,7 @@ fn line_variable(key: SettingKey) -> String {
 
 fn parse_flag(word: &str) -> Option<(SettingKey, &str)> {
     let (name, value) = word.split_once('=')?;
-    Some((SettingKey::ALL.into_iter().find(|key| flag_name(*key).as_deref() == Some(name))?, value))
+    Some((SettingKey::iter().find(|key| flag_name(*key).as_deref() == Some(name))?, value))
 }
 
 /// Hashes entries for a plan, which viewers read. Values that may be secret are left out, or they

@@ -1,8 +1,11 @@
 use std::collections::BTreeMap;
 
-use menagerie_model::actions::{
-    adoption::Refusal,
-    settings::{SettingKey, SettingsSource, zoo_cfg},
+use menagerie_model::{
+    VariantArray,
+    actions::{
+        adoption::Refusal,
+        settings::{SettingKey, SettingsSource, zoo_cfg},
+    },
 };
 use proptest::{prelude::*, test_runner::RngSeed};
 use serde_json::{Value, json};
@@ -169,7 +172,7 @@ proptest! {
     #[test]
     fn deployed_fragments_change_exactly_their_settings(
         image in prop::sample::select(&[OFFICIAL, BITNAMI, CONFLUENT][..]),
-        rounds in prop::collection::vec(prop::collection::btree_map(prop::sample::select(&SettingKey::ALL[..]), 1..9_000_000u32, 1..6), 1..4),
+        rounds in prop::collection::vec(prop::collection::btree_map(prop::sample::select(SettingKey::VARIANTS), 1..9_000_000u32, 1..6), 1..4),
     ) {
         let mut variables = BTreeMap::from([("JVMFLAGS".to_owned(), json!({
             "name": "JVMFLAGS",

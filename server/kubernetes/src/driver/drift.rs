@@ -4,6 +4,7 @@
 //! Only fields that are passed down unchanged can be compared. Additions to the child are ignored.
 
 use menagerie_model::{
+    IntoEnumIterator,
     actions::{
         create::platform::is_tag_of,
         pod_template::{PodKey, PodObject, PodTemplateSource, PodValues},
@@ -39,8 +40,7 @@ pub(super) fn unapplied_pod_fields(owner: &OwnerObject, objects: &EnsembleObject
     let template = serde_json::to_value(&spec.template).unwrap_or_default();
     let declared = declared_values(&object, &owner.body.spec);
     let actual = read::values(&object, &template);
-    PodKey::ALL
-        .into_iter()
+    PodKey::iter()
         .filter(|key| {
             !is_applied(*key, &declared, &actual) || has_leftovers(*key, &declared, &actual)
         })

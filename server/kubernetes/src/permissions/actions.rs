@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use menagerie_model::{
-    Permission,
+    IntoEnumIterator, Permission,
     actions::{ActionKind, restart::RestartBy, restore::EXEC},
     ensemble::driver::DriverKind,
 };
@@ -456,18 +456,15 @@ pub const MANAGE_LEASE: &[Permission] = &[
 
 /// Returns every permission that is checked.
 pub(super) fn all_permissions() -> BTreeSet<Permission> {
-    let for_action = |action| {
-        DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver))
-    };
-    let for_restart = |method| {
-        DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver))
-    };
-    let restarts = RestartBy::ALL.into_iter().flat_map(for_restart);
+    let for_action =
+        |action| DriverKind::iter().flat_map(move |driver| required_permissions(action, driver));
+    let for_restart =
+        |method| DriverKind::iter().flat_map(move |driver| restart_permissions(method, driver));
+    let restarts = RestartBy::iter().flat_map(for_restart);
     let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS, EXEC, GET_NAMESPACE]
         .into_iter()
         .chain(PERMISSIONS);
-    ActionKind::ALL
-        .into_iter()
+    ActionKind::iter()
         .flat_map(for_action)
         .chain(restarts)
         .chain(MANAGE_NETWORK_POLICY)

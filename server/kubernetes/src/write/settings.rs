@@ -10,7 +10,7 @@ use kube::{
     api::{DynamicObject, Patch},
 };
 use menagerie_model::{
-    Timestamp, Uid,
+    IntoEnumIterator, Timestamp, Uid,
     actions::settings::{
         SettingChange, SettingKey, SettingUnit, SettingValues, SettingsObject, SettingsSource,
         start_config_map, zoo_cfg,
@@ -346,7 +346,7 @@ fn parse_fields(source: SettingsSource, object: &Value) -> SettingValues {
             .or_else(|| (field.is_i64() || field.is_boolean()).then(|| field.to_string()))?;
         Some((key, text))
     };
-    SettingKey::ALL.into_iter().filter_map(value).collect()
+    SettingKey::iter().filter_map(value).collect()
 }
 
 fn change_zoo_cfg(text: &str, changes: &[SettingChange]) -> String {

@@ -9,7 +9,7 @@ use flate2::{
 };
 use menagerie_core::error::LogError;
 use menagerie_model::{
-    MyId, Timestamp,
+    MyId, Timestamp, VariantArray,
     timeline::series::{Line, Metric, Series},
 };
 use rmp::decode::{read_array_len, read_int};
@@ -60,7 +60,7 @@ impl PackedSeries {
             let metric = read_int::<usize, _>(rest).ok()?;
             let myid = read_int(rest).ok()?;
             let values = read_values(rest)?;
-            series.lines.extend(Metric::ALL.get(metric).map(|&metric| Line {
+            series.lines.extend(Metric::VARIANTS.get(metric).map(|&metric| Line {
                 metric,
                 myid,
                 values,
@@ -113,7 +113,7 @@ mod tests {
         for _ in 0..200 {
             let mut series = Series::new(Timestamp::from_ms(0), 60_000, 10_000);
             for _ in 0..rng.random_range(1..150) {
-                let metric = Metric::ALL[rng.random_range(0..Metric::ALL.len())];
+                let metric = Metric::VARIANTS[rng.random_range(0..Metric::VARIANTS.len())];
                 let at = Timestamp::from_ms(rng.random_range(0..60_000));
                 series.record(
                     metric,

@@ -14,7 +14,7 @@ use menagerie_core::{
     context::RequestContext,
 };
 use menagerie_model::{
-    EnsembleName, Timestamp, Zxid,
+    EnsembleName, IntoEnumIterator, Timestamp, Zxid,
     access::Scope,
     backups::{
         BackupBlocker, BackupState,
@@ -358,7 +358,7 @@ async fn stalled_exports_delay_no_history() {
 async fn rehearsal_is_refused_under_every_rule_that_one_of_its_operations_meets() {
     let fixture = Fixture::start(vec![Scope::Everything]).await;
     let services = &fixture.server.app.services;
-    for action in PolicyAction::ALL {
+    for action in PolicyAction::iter() {
         let policy = Policy {
             rules: [(action, Rule::NeedsApproval)].into(),
             ..Policy::new(Scope::Everything)

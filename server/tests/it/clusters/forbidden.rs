@@ -3,7 +3,7 @@
 
 use menagerie_core::config::Route;
 use menagerie_model::{
-    Permission,
+    IntoEnumIterator, Permission,
     actions::{ActionKind, intent::Intent, scheduling::SchedulingFact},
     ensemble::driver::DriverKind,
     error::AppError,
@@ -175,7 +175,7 @@ async fn role_binding_applies_only_in_its_namespace() {
     };
     let missing_elsewhere = env.wait_for("the permissions are loaded", missing_in_default).await;
     assert_eq!(missing_elsewhere, [Permission::new("delete", "", "pods")]);
-    for action in ActionKind::ALL {
+    for action in ActionKind::iter() {
         assert_eq!(
             cluster.missing_for_action(action, DriverKind::StatefulSet, &env.namespace),
             [],

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use menagerie_core::{clock::Clock, config::PrometheusConfig};
 use menagerie_model::{
-    Health,
+    Health, VariantArray,
     alerts::Rule,
     ensemble::finding::Finding,
     timeline::series::Metric,
@@ -156,8 +156,8 @@ async fn prometheus_feeds_forecasts_and_backfills_timeline() {
     })
     .await;
     let rules = prometheus.get("/api/v1/rules").await["data"]["groups"][0]["rules"].take();
-    assert_eq!(rules.as_array().unwrap().len(), Rule::ALL.len() + 1);
-    assert_eq!(rules[Rule::ALL.len()]["name"], "MenagerieDown");
+    assert_eq!(rules.as_array().unwrap().len(), Rule::VARIANTS.len() + 1);
+    assert_eq!(rules[Rule::VARIANTS.len()]["name"], "MenagerieDown");
     drop(prometheus);
     assert!(
         services

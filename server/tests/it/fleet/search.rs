@@ -1,6 +1,6 @@
 //! The search reaches every page, and offers only what the user may open.
 
-use menagerie_model::{EnsembleName, Health, actions::ActionKind, znodes::ZnodePath};
+use menagerie_model::{EnsembleName, Health, VariantArray, actions::ActionKind, znodes::ZnodePath};
 use menagerie_view::{
     fleet::search::{GlobalPage, SearchHit, Subpage},
     znodes::change::action::ZnodeAction,
@@ -40,9 +40,13 @@ fn search_reaches_every_page() {
         },
     ];
     hits.extend(
-        GlobalPage::ALL.iter().map(|&page| SearchHit::Page { page, cluster: "CLUSTER".into() }),
+        GlobalPage::VARIANTS
+            .iter()
+            .map(|&page| SearchHit::Page { page, cluster: "CLUSTER".into() }),
     );
-    hits.extend(Subpage::ALL.iter().map(|&page| SearchHit::Subpage { ensemble: name(), page }));
+    hits.extend(
+        Subpage::VARIANTS.iter().map(|&page| SearchHit::Subpage { ensemble: name(), page }),
+    );
     hits.extend(ActionKind::MENU.map(|action| SearchHit::Action { ensemble: name(), action }));
     let urls: Vec<_> =
         hits.iter().map(|hit| menagerie_routes::search_result(hit).to_string()).collect();

@@ -7,7 +7,7 @@ use std::{
 
 use menagerie_core::observed::CommittedConfig;
 use menagerie_model::{
-    Role, Verb,
+    IntoEnumIterator, Role, VariantArray, Verb,
     access::{AccountKind, Scheme},
     actions::ActionKind,
     alerts::{Alert, Delivery, Mute, Threshold, notice::Notice, receiver::ReceiverSettings},
@@ -283,22 +283,26 @@ fn every_stored_field_has_a_sample() {
 #[test]
 fn stored_enum_lists_have_every_variant() {
     let missing = [
-        missing_variants(&AccountKind::ALL),
-        missing_variants(&ActionKind::ALL),
-        missing_variants(&AuditResult::ALL),
+        missing_variants(AccountKind::VARIANTS),
+        missing_variants(ActionKind::VARIANTS),
+        missing_variants(AuditResult::VARIANTS),
         missing_variants(&BACKUP_STATES),
-        missing_variants(&Metric::ALL),
-        missing_variants(&OperationState::ALL),
-        missing_variants(&ControlRequest::ALL),
-        missing_variants(&RequestState::ALL),
+        missing_variants(Metric::VARIANTS),
+        missing_variants(OperationState::VARIANTS),
+        missing_variants(ControlRequest::VARIANTS),
+        missing_variants(RequestState::VARIANTS),
         missing_variants(&Role::ALL),
-        missing_variants(&Scheme::ALL),
-        missing_variants(&Verb::ALL),
+        missing_variants(Scheme::VARIANTS),
+        missing_variants(Verb::VARIANTS),
     ];
     assert_eq!(missing.concat(), [""; 0]);
     // These two are only shown, and never stored.
     assert_eq!(missing_variants(&AuditAction::ALL), ["unreadable"]);
     assert_eq!(missing_variants(&ROLES), ["Planned"]);
+}
+
+fn keys<T: VariantArray + Copy + Into<&'static str>>() -> Vec<&'static str> {
+    T::VARIANTS.iter().copied().map(Into::into).collect()
 }
 
 #[test]
@@ -307,19 +311,19 @@ fn column_keys_match_released_values() {
     let mut add = |column: &str, keys: &[&str]| {
         current.extend(keys.iter().map(|key| format!("{column} {key}")))
     };
-    add("account.kind", &AccountKind::ALL.map(<&str>::from));
+    add("account.kind", &keys::<AccountKind>());
     add("audit_event.action", &AuditAction::ALL.map(<&str>::from));
-    add("audit_event.result", &AuditResult::ALL.map(<&str>::from));
+    add("audit_event.result", &keys::<AuditResult>());
     add("backup.state", &BACKUP_STATES.map(|state| state.into_str()));
-    add("change_request.state", &RequestState::ALL.map(<&str>::from));
-    add("operation.action", &ActionKind::ALL.map(<&str>::from));
-    add("operation.state", &OperationState::ALL.map(<&str>::from));
-    add("operation.wish", &ControlRequest::ALL.map(<&str>::from));
+    add("change_request.state", &keys::<RequestState>());
+    add("operation.action", &keys::<ActionKind>());
+    add("operation.state", &keys::<OperationState>());
+    add("operation.wish", &keys::<ControlRequest>());
     add("role_binding.role", &Role::ALL.map(<&str>::from));
-    add("zookeeper_credential.scheme", &Scheme::ALL.map(<&str>::from));
-    add("zookeeper_credential.used_for", &Verb::ALL.map(<&str>::from));
+    add("zookeeper_credential.scheme", &keys::<Scheme>());
+    add("zookeeper_credential.used_for", &keys::<Verb>());
     current.extend(
-        Metric::ALL.map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))),
+        Metric::iter().map(|metric| format!("series.metric {} {}", metric as u8, json!(metric))),
     );
     current.extend(
         ROLES

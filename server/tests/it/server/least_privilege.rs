@@ -8,7 +8,7 @@ use menagerie_kubernetes::{
     required_permissions, restart_permissions,
 };
 use menagerie_model::{
-    Permission,
+    IntoEnumIterator, Permission,
     actions::{ActionKind, restart::RestartBy},
     ensemble::driver::DriverKind,
 };
@@ -17,15 +17,12 @@ use crate::support::roles::granted_permissions;
 
 #[test]
 fn act_role_grants_exactly_what_actions_need() {
-    let action_permissions = |action| {
-        DriverKind::ALL.into_iter().flat_map(move |driver| required_permissions(action, driver))
-    };
-    let trigger_permissions = |method| {
-        DriverKind::ALL.into_iter().flat_map(move |driver| restart_permissions(method, driver))
-    };
-    let restarts = RestartBy::ALL.into_iter().flat_map(trigger_permissions);
-    let needed: BTreeSet<Permission> = ActionKind::ALL
-        .into_iter()
+    let action_permissions =
+        |action| DriverKind::iter().flat_map(move |driver| required_permissions(action, driver));
+    let trigger_permissions =
+        |method| DriverKind::iter().flat_map(move |driver| restart_permissions(method, driver));
+    let restarts = RestartBy::iter().flat_map(trigger_permissions);
+    let needed: BTreeSet<Permission> = ActionKind::iter()
         .flat_map(action_permissions)
         .chain(restarts)
         .chain(MANAGE_NETWORK_POLICY)

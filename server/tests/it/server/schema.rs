@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use menagerie_core::clock::Clock;
-use menagerie_model::{actions::ActionKind, audit::AuditAction};
+use menagerie_model::{IntoEnumIterator, actions::ActionKind, audit::AuditAction};
 use menagerie_store::Store;
 use secrecy::SecretString;
 use sqlx::Executor;
@@ -98,7 +98,7 @@ async fn schema_rejects_invalid_states() {
 #[tokio::test]
 async fn action_columns_accept_only_well_formed_keys() {
     let db = TestDatabase::new().await;
-    let keys = ActionKind::ALL
+    let keys = ActionKind::iter()
         .map(<&str>::from)
         .into_iter()
         .chain(AuditAction::ALL.map(<&str>::from))

@@ -1,9 +1,12 @@
 //! ZooKeeper's quota format. A znode's path is mirrored under `/zookeeper/quota`, with one record
 //! for its limits and one for its usage.
 
-use menagerie_model::znodes::{
-    ZnodePath,
-    change::{Quota, QuotaLimit, QuotaLimits},
+use menagerie_model::{
+    IntoEnumIterator,
+    znodes::{
+        ZnodePath,
+        change::{Quota, QuotaLimit, QuotaLimits},
+    },
 };
 
 use super::{ReadError, StatResult, Step, Walk};
@@ -49,16 +52,15 @@ pub fn encode(limits: &QuotaLimits) -> Vec<u8> {
     let format_limit = |limit: QuotaLimit| {
         format!("{}={}", key(limit), limits.get(&limit).map_or(-1, |value| i128::from(*value)))
     };
-    let [znodes, bytes, hard @ ..] = QuotaLimit::ALL;
-    let hard: Vec<String> = hard
+    let hard: Vec<String> = [QuotaLimit::HardBytes, QuotaLimit::HardZnodes]
         .into_iter()
         .filter(|limit| limits.contains_key(limit))
         .map(|limit| format!(";{}", format_limit(limit)))
         .collect();
     format!(
         "{},{}{}{}",
-        format_limit(znodes),
-        format_limit(bytes),
+        format_limit(QuotaLimit::Znodes),
+        format_limit(QuotaLimit::Bytes),
         if hard.is_empty() { "" } else { "=" },
         hard.concat()
     )
@@ -70,7 +72,7 @@ pub fn parse(record: &[u8]) -> QuotaLimits {
     let text = String::from_utf8_lossy(record);
     let parse_entry = |part: &str| {
         let (name, value) = part.split_once('=')?;
-        let limit = QuotaLimit::ALL.into_iter().find(|limit| key(*limit) == name)?;
+        let limit = QuotaLimit::iter().find(|limit| key(*limit) == name)?;
         Some((limit, value.trim_end_matches('=').parse().ok()?))
     };
     text.trim().split([',', ';']).filter_map(parse_entry).collect()
@@ -209,8 +211,7 @@ mod tests {
         for _ in 0..1_000 {
             let amounts = [(); 4]
                 .map(|()| rng.random_bool(0.5).then(|| rng.random_range(0..=i64::MAX as u64)));
-            let limits: QuotaLimits = QuotaLimit::ALL
-                .into_iter()
+            let limits: QuotaLimits = QuotaLimit::iter()
                 .zip(amounts)
                 .filter_map(|(limit, value)| Some((limit, value?)))
                 .collect();

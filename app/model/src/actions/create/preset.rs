@@ -4,8 +4,6 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
-use crate::variants::variants;
-
 /// A recommended set of sizes.
 #[derive(
     Clone,
@@ -33,8 +31,6 @@ pub enum Preset {
 }
 
 impl Preset {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns members, CPU, memory, heap in MiB and volume size. The heap is half of the memory,
     /// which leaves the rest for buffers and the page cache.
     pub const fn sizes(self) -> [&'static str; 5] {

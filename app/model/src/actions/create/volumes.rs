@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
-use crate::{ensemble::driver::DriverKind, variants::variants};
+use crate::ensemble::driver::DriverKind;
 
 /// Where an ensemble's data is stored, and for how long.
 #[derive(
@@ -35,9 +35,6 @@ pub enum VolumePolicy {
 }
 
 impl VolumePolicy {
-    /// All policies, safest first.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the policies that `driver` supports. The OpenSaola package always uses volumes, and
     /// the Stackable operator never deletes one.
     pub const fn supported_by(driver: DriverKind) -> &'static [VolumePolicy] {

@@ -3,8 +3,6 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator, VariantArray};
 
-use crate::variants::variants;
-
 /// A ZooKeeper setting, serialised as its key in `zoo.cfg`.
 #[derive(
     Clone,
@@ -248,9 +246,6 @@ const TABLE: [Setting; 20] = [
 ];
 
 impl SettingKey {
-    /// All settings, in form order.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the setting's definition.
     pub const fn setting(self) -> &'static Setting {
         &TABLE[self as usize]

@@ -1,11 +1,9 @@
 //! The supported anti-affinity rules and their topology keys.
 
-use strum::{EnumIter, IntoEnumIterator, VariantArray};
-
-use crate::variants::variants;
+use strum::{EnumIter, IntoEnumIterator};
 
 /// How members are spread across nodes and zones.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
 pub enum AntiAffinity {
     Off,
     /// Different nodes and different zones, if there are enough.
@@ -26,9 +24,6 @@ const HOSTNAME: &str = "kubernetes.io/hostname";
 pub const ZONE: &str = "topology.kubernetes.io/zone";
 
 impl AntiAffinity {
-    /// All rules, in form order.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the key used in forms.
     pub const fn key(self) -> &'static str {
         ANTI_AFFINITIES[self as usize]

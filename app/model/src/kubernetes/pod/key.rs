@@ -1,10 +1,9 @@
 //! The editable pod template fields, with the key and value format of each.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use super::anti_affinity::ANTI_AFFINITIES;
-use crate::variants::variants;
 
 /// A field of the pod template.
 #[derive(
@@ -21,7 +20,6 @@ use crate::variants::variants;
     EnumString,
     IntoStaticStr,
     EnumIter,
-    VariantArray,
 )]
 #[serde(rename_all = "camelCase")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -106,9 +104,6 @@ pub enum PodValueFormat {
 pub const LOG_LEVELS: [&str; 5] = ["ERROR", "WARN", "INFO", "DEBUG", "TRACE"];
 
 impl PodKey {
-    /// All fields, in form order.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// The fields that a cluster's rules may demand, and for which a policy can therefore have
     /// defaults.
     pub const WITH_DEFAULTS: [PodKey; 5] = [

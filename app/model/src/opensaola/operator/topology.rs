@@ -1,23 +1,11 @@
 //! The package's two operator topologies.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
-
-use crate::variants::variants;
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 /// The number of operator pods. This is unrelated to the size of ensembles.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    Serialize,
-    Deserialize,
-    EnumString,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr, EnumIter,
 )]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case", const_into_str)]
@@ -29,8 +17,6 @@ pub enum Topology {
 }
 
 impl Topology {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the name of the baseline in the package.
     pub const fn baseline(self) -> &'static str {
         match self {

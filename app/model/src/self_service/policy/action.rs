@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::Policy;
-use crate::{actions::ActionKind, variants::variants};
+use crate::actions::ActionKind;
 
 /// An effect that a policy can restrict: each [`ActionKind`], and those that aren't operations of
 /// their own.
@@ -47,9 +47,6 @@ pub enum PolicyAction {
 }
 
 impl PolicyAction {
-    /// All actions, in display order.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     pub const fn time_limits(self) -> TimeLimits {
         match self {
             Self::Start | Self::Repair | Self::Replace => TimeLimits::None,
@@ -117,8 +114,6 @@ pub enum Rule {
 }
 
 impl Rule {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the rule in force where all of `policies` apply.
     pub fn strictest<'a>(
         policies: impl IntoIterator<Item = &'a Policy>,

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoEnumIterator, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoEnumIterator, IntoStaticStr};
 
 use super::{PodAllowLists, Policy, Rule, defaults};
-use crate::{actions::create::Preset, kubernetes::pod::PodKey, variants::variants};
+use crate::{actions::create::Preset, kubernetes::pod::PodKey};
 
 /// The maximum number of entries in each list of a policy.
 pub const MAX_ENTRIES: u16 = 50;
@@ -14,17 +14,7 @@ const EXCERPT_CHARS: usize = 80;
 
 /// A field of a policy, other than its scope.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr, EnumIter,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -54,9 +44,6 @@ pub enum PolicyField {
 }
 
 impl PolicyField {
-    /// All fields, in form order.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the pod template field that this field restricts.
     pub const fn pod_key(self) -> Option<PodKey> {
         match self {

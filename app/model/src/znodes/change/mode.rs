@@ -1,7 +1,5 @@
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
-
-use crate::variants::variants;
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 /// The create mode of a znode. Ephemeral modes aren't offered, because Menagerie's sessions are
 /// short-lived.
@@ -17,7 +15,6 @@ use crate::variants::variants;
     EnumString,
     IntoStaticStr,
     EnumIter,
-    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -29,8 +26,4 @@ pub enum ZnodeMode {
     Sequential,
     /// Exists until its last child is deleted.
     Container,
-}
-
-impl ZnodeMode {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 }

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr};
 
-use crate::{variants::variants, znodes::ZnodePath};
+use crate::znodes::ZnodePath;
 
 /// One of the limits of a quota.
 #[derive(
@@ -21,7 +21,6 @@ use crate::{variants::variants, znodes::ZnodePath};
     Deserialize,
     IntoStaticStr,
     EnumIter,
-    VariantArray,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -39,9 +38,6 @@ pub enum QuotaLimit {
 }
 
 impl QuotaLimit {
-    /// All limits, in the order of ZooKeeper's quota record.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     pub const fn is_bytes(self) -> bool {
         matches!(self, QuotaLimit::Bytes | QuotaLimit::HardBytes)
     }

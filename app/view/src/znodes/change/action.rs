@@ -1,6 +1,6 @@
 //! The actions on a znode, with the verb and audit action of each.
 
-use menagerie_model::{access::Verb, audit::AuditAction, variants::variants};
+use menagerie_model::{access::Verb, audit::AuditAction};
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
@@ -41,9 +41,6 @@ pub enum ZnodeAction {
 }
 
 impl ZnodeAction {
-    /// All actions, in menu order.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Returns the verb required on the selected znode.
     pub const fn verb(self) -> Verb {
         match self {

@@ -8,30 +8,19 @@ use menagerie_model::{
     IntoEnumIterator, Timestamp, Zxid,
     form_field::{Field, FieldError},
     kubernetes::quantity::Quantity,
-    variants::variants,
     znodes::{
         Acl, ZnodePath,
         change::{MAX_DATA_BYTES, MAX_ZNODES, QuotaLimit, QuotaLimits, ZnodeInputError, ZnodeMode},
     },
 };
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, IntoStaticStr, VariantArray};
+use strum::{EnumIter, IntoStaticStr};
 
 use super::{ZnodeChange, acl_text::parse_acl, action::ZnodeAction, summary::ObservedZxids};
 
 /// The format in which the user enters data.
 #[derive(
-    Clone,
-    Copy,
-    Debug,
-    Default,
-    PartialEq,
-    Eq,
-    Serialize,
-    Deserialize,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
@@ -48,8 +37,6 @@ pub enum InputFormat {
 }
 
 impl InputFormat {
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
     /// Converts the input to the bytes to store.
     pub fn decode(self, text: &str) -> Result<Vec<u8>, ZnodeInputError> {
         match self {

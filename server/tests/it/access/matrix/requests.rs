@@ -3,7 +3,7 @@
 //! `{r}` is a restart and `{b}` a bulk change, both scheduled for tomorrow.
 
 use menagerie_model::{
-    Role,
+    IntoEnumIterator, Role,
     self_service::{
         policy::{PolicyAction, Rule},
         request_state::RequestState::{self, Approved, Pending, Started},
@@ -263,9 +263,7 @@ async fn every_role_scope_policy_and_state_gets_expected_outcome() {
             .await;
         // No policy is read for an ended request, a list page or a bulk control, so those run only
         // under the most permissive one.
-        for state in
-            RequestState::ALL.into_iter().filter(|state| state.is_open() || rule == Rule::Free)
-        {
+        for state in RequestState::iter().filter(|state| state.is_open() || rule == Rule::Free) {
             let label = format!("{state:?}, {rule:?}, frozen: {is_frozen}");
             let case =
                 Case { fixture: &fixture, requester: &requester, state, under_policy, label };

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use leptos::server_fn::axum::server_fn_paths;
 use menagerie_model::{
-    OperationId,
+    OperationId, VariantArray,
     access::{Role, Scope, Verb},
     actions::{ActionKind, intent::Intent},
     self_service::policy::{PolicyAction, Rule},
@@ -305,7 +305,7 @@ async fn every_role_gets_expected_outcome_on_every_route() {
         check_every_caller(&fixture, &without_role, route).await;
     }
     // The strictest policy must not affect the other routes.
-    fixture.set_policy(Scope::Everything, &PolicyAction::ALL, Rule::Forbidden, true).await;
+    fixture.set_policy(Scope::Everything, PolicyAction::VARIANTS, Rule::Forbidden, true).await;
     for route in routes.iter().filter(|route| route.dependency == Dependency::Independent) {
         check_every_caller(&fixture, &without_role, route).await;
     }

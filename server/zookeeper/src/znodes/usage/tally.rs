@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use menagerie_model::{
-    Timestamp,
+    IntoEnumIterator, Timestamp,
     znodes::{
         Stat, ZnodePath,
         usage::{Branch, HighCounter, Measure, PACKET_LIMIT, Usage, WideParent},
@@ -88,7 +88,7 @@ impl Tally {
         let mut remaining: Vec<Branch> = self.branches.into_iter().map(Sum::into_branch).collect();
         let mut branches = Vec::new();
         remaining.sort_by(|a, b| a.path.cmp(&b.path));
-        for measure in Measure::ALL {
+        for measure in Measure::iter() {
             remaining.sort_by_key(|branch| Reverse(measure.value(branch)));
             branches.extend(remaining.drain(..MAX_BRANCHES.min(remaining.len())));
         }

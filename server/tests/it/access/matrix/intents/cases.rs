@@ -2,7 +2,7 @@
 
 use Level::{Admin, AdminOfCluster, Operator, TemporaryAdmin};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, IntoEnumIterator,
     actions::{ActionKind, intent::Intent},
 };
 use serde_json::{Value, from_value, json};
@@ -29,7 +29,7 @@ pub struct Case {
 }
 
 pub fn cases(namespace: &str) -> Vec<Case> {
-    ActionKind::ALL.into_iter().flat_map(|action| cases_of(action, namespace)).collect()
+    ActionKind::iter().flat_map(|action| cases_of(action, namespace)).collect()
 }
 
 fn cases_of(action: ActionKind, namespace: &str) -> Vec<Case> {
