@@ -29,7 +29,6 @@ use menagerie_model::{
     name::{self, MAX_LABEL_LEN, check_label},
     plan::Plan,
     rehearsal::{MAX_EVERY_DAYS, Rehearsal, RehearsalSchedule, RehearsalStage},
-    self_service::policy::{CheckResult, EnsembleSize, Policy, ProposedChange},
     timestamp::{DAY, MINUTE},
 };
 use menagerie_state::FleetState;
@@ -50,7 +49,7 @@ use crate::{
     input::invalid,
     lookup::Lookup,
     operations::OperationService,
-    self_service::PolicyService,
+    self_service::{PolicyService, policy::is_free},
 };
 
 const REMOVAL: Intent = Intent::Delete { volumes: true };
@@ -297,16 +296,6 @@ impl RehearsalService {
         }
         Ok(plan)
     }
-}
-
-/// Returns whether no policy forbids the intent or asks for an approval, which a rehearsal can't
-/// wait for.
-pub(crate) fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
-    let change = ProposedChange::from_intent(intent, EnsembleSize::default());
-    policies
-        .iter()
-        .flat_map(|policy| policy.evaluate(&change))
-        .all(|check| check.result == CheckResult::Passes)
 }
 
 fn temporary_ensemble(source: &EnsembleName, namespace: &str) -> EnsembleName {

@@ -1,4 +1,4 @@
-//! The use cases of policies, ceilings and teams.
+//! Policies, their ceilings, and the onboarding of teams.
 
 mod capacity;
 mod onboarding;

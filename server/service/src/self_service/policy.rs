@@ -29,6 +29,8 @@ use menagerie_view::self_service::{policy_check::policy_errors, policy_form::pag
 use super::PolicyService;
 use crate::input::invalid;
 
+pub(crate) use self::decide::is_free;
+
 const MAX_PAGE_SIZE: u32 = 500;
 
 impl PolicyService {

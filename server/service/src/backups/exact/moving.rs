@@ -10,7 +10,7 @@ use menagerie_model::{
 
 use crate::{
     backups::{BackupService, blocked},
-    rehearsals::is_free,
+    self_service::policy::is_free,
 };
 
 impl BackupService {

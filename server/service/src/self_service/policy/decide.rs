@@ -6,6 +6,7 @@ use menagerie_core::{calendar, context::RequestContext, error::Result};
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
+    actions::intent::Intent,
     error::AppError,
     plan::Plan,
     requests::direct_change::Effect,
@@ -253,4 +254,14 @@ fn or_unavailable(decision: Result<Option<PolicyDecision>>) -> Result<Option<Pol
         }
         other => other,
     }
+}
+
+/// Returns whether no policy forbids the intent or asks for an approval. Work that Menagerie starts
+/// by itself can't wait for one.
+pub(crate) fn is_free(intent: &Intent, policies: &[Policy]) -> bool {
+    let change = ProposedChange::from_intent(intent, EnsembleSize::default());
+    policies
+        .iter()
+        .flat_map(|policy| policy.evaluate(&change))
+        .all(|check| check.result == CheckResult::Passes)
 }
