@@ -44,7 +44,8 @@ fn used_groups(path: &Path) -> Vec<String> {
     }
     let text = fs::read_to_string(path).unwrap();
     let group = |rest: &str| {
-        rest.trim_start_matches('.')
+        rest.trim_start()
+            .trim_start_matches('.')
             .chars()
             .take_while(|c| c.is_alphanumeric() || *c == '_')
             .collect()
