@@ -34,20 +34,22 @@ pub fn known_issue(version: &str) -> String {
 
 /// Describes a release's known issue in one sentence.
 pub fn end_of_life(version: &str) -> String {
-    let Some(issue) = KnownIssue::end_of_life(version) else { return String::new() };
-    let KnownIssue { reference: since, fixed_in: fixed, .. } = issue;
-    message!(
-        "ZooKeeper {version} is out of support: no fixes since {since}. {fixed} is supported.",
-        "ZooKeeper {version} 已停止维护：自 {since} 起不再修复问题。{fixed} 仍受支持。"
-    )
+    KnownIssue::end_of_life(version).map_or_else(String::new, |issue| {
+        let KnownIssue { reference: since, fixed_in: fixed, .. } = issue;
+        message!(
+            "ZooKeeper {version} is out of support: no fixes since {since}. {fixed} is supported.",
+            "ZooKeeper {version} 已停止维护：自 {since} 起不再修复问题。{fixed} 仍受支持。"
+        )
+    })
 }
 
 /// Names the vulnerabilities of a release; empty if none is known.
 pub fn vulnerable(version: &str) -> String {
-    let Some((ids, fixed)) = vulnerabilities(version) else { return String::new() };
-    message!(
-        "ZooKeeper {version} has known vulnerabilities, including {}. {fixed} fixes them.",
-        "ZooKeeper {version} 存在已知漏洞，包括 {}。{fixed} 已修复。",
-        ids.join(COMMA)
-    )
+    vulnerabilities(version).map_or_else(String::new, |(ids, fixed)| {
+        message!(
+            "ZooKeeper {version} has known vulnerabilities, including {}. {fixed} fixes them.",
+            "ZooKeeper {version} 存在已知漏洞，包括 {}。{fixed} 已修复。",
+            ids.join(COMMA)
+        )
+    })
 }
