@@ -136,9 +136,9 @@ pub const SHELL: ShellMessages = ShellMessages {
     unreadable_rows: text!("Some stored rows can't be read.", "部分已存储的记录无法读取。"),
     unreadable_rows_detail: |tables| {
         message!(
-            "Unreadable rows by table: {tables}. A newer version wrote them, or they are damaged. \
+            "Unreadable rows by table: {tables}. They are damaged. \
              Lists may be incomplete; the log names each row.",
-            "各表中无法读取的行数：{tables}。它们由更新的版本写入，或已损坏。列表可能不完整；\
+            "各表中无法读取的行数：{tables}。它们已损坏。列表可能不完整；\
              日志中列出了每一行。"
         )
     },

@@ -160,10 +160,7 @@ fn event(text: &Messages, event: &Event, at: Timestamp) -> String {
         }
         Event::Template { image: None } => message!("Pod template changed", "Pod 模板已变更"),
         Event::Unreadable => {
-            message!(
-                "Unreadable record: a newer version wrote it, or it is damaged",
-                "无法读取的记录：由更新的版本写入，或已损坏"
-            )
+            message!("Unreadable record: it is damaged", "无法读取的记录：已损坏")
         }
         Event::Settings => message!("Settings changed", "配置已变更"),
         Event::Found(finding) => (text.finding.fact)(finding, at),

@@ -13,8 +13,8 @@ pub struct BackupModes {
 }
 
 impl Store {
-    /// Reads all modes. A policy that this release can't read as a whole still counts, so that its
-    /// backups go on during an upgrade.
+    /// Reads all modes. A policy that can't be read as a whole still counts, so that its backups go
+    /// on.
     pub async fn backup_modes(&self) -> Result<BackupModes> {
         let own = sqlx::query!("select cluster, namespace, ensemble, mode from backup_mode");
         let own = run_query("read the backup modes", own.fetch_all(&self.pool)).await?;

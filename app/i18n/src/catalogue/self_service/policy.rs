@@ -286,8 +286,8 @@ fn check_note(check: &PolicyCheck) -> Option<String> {
         }
         PolicyFact::Unreadable => {
             return Some(message!(
-                "An administrator can upgrade Menagerie, or replace the policy.",
-                "管理员可以升级 Menagerie，或替换该策略。"
+                "An administrator can replace or delete the policy.",
+                "管理员可以替换或删除该策略。"
             ));
         }
         PolicyFact::Preset { allowed, .. } | PolicyFact::CustomSize { allowed } => {

@@ -29,10 +29,9 @@ pub const POLICY_EDITOR: PolicyEditorMessages = PolicyEditorMessages {
     first_page: text!("First page", "第一页"),
     policy_of: |scope| message!("Policy of {scope}", "{scope} 的策略"),
     unreadable: text!(
-        "This release can't read it, so changes in its scope are refused. Upgrade Menagerie, or \
-         delete it with “menagerie policies delete”.",
-        "当前版本无法读取该策略，其范围内的变更将被拒绝。请升级 Menagerie，或用“menagerie policies \
-         delete”删除它。"
+        "Menagerie can't read it, so changes in its scope are refused. Delete it with “menagerie \
+         policies delete”.",
+        "Menagerie 无法读取该策略，其范围内的变更将被拒绝。请用“menagerie policies delete”删除它。"
     ),
     no_policy: Explained {
         title: text!("This scope has no policy of its own", "此范围没有自己的策略"),
