@@ -37,7 +37,7 @@ fn decode(bytes: &[u8]) -> Result<String, String> {
     let mut decoded = String::new();
     if text::decode(bytes).read_to_string(&mut decoded).is_err() {
         let line = decoded.split('\n').count();
-        return Err(format!("line {line} is not UTF-8; save the file as UTF-8"));
+        return Err(format!("line {line} is not valid UTF-8 or UTF-16; save the file as UTF-8"));
     }
     Ok(decoded)
 }
@@ -52,7 +52,7 @@ mod tests {
         assert_eq!(decode(&utf16).unwrap(), "a = 'ü'");
         assert_eq!(
             decode(b"a = 1\n# caf\xe9").unwrap_err(),
-            "line 2 is not UTF-8; save the file as UTF-8"
+            "line 2 is not valid UTF-8 or UTF-16; save the file as UTF-8"
         );
         assert!(
             Toml::from_str::<toml::Table>("a = 1\nb =\u{a0}2")
