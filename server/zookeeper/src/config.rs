@@ -150,11 +150,6 @@ fn parse_votes(text: &str, servers: &[ConfigServer]) -> Option<Votes> {
         }
         weights.entry(voter).or_insert(1);
     }
-
-    /// Returns the key after the prefix, and the value, of each line with this prefix.
-    fn entries<'a>(text: &'a str, prefix: &str) -> impl Iterator<Item = (&'a str, &'a str)> {
-        text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='))
-    }
     groups
         .into_iter()
         .map(|group| {
@@ -165,6 +160,11 @@ fn parse_votes(text: &str, servers: &[ConfigServer]) -> Option<Votes> {
         })
         .collect::<Option<_>>()
         .map(Votes::weighted)
+}
+
+/// Returns the key after the prefix, and the value, of each line with this prefix.
+fn entries<'a>(text: &'a str, prefix: &str) -> impl Iterator<Item = (&'a str, &'a str)> {
+    text.lines().filter_map(move |line| line.strip_prefix(prefix)?.split_once('='))
 }
 
 #[cfg(test)]

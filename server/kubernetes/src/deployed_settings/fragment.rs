@@ -154,12 +154,12 @@ fn join_words<'a>(
         };
         words.push(format!("{word_name}={value}"));
     }
-
-    fn is_public(word: &str) -> bool {
-        let is_switch = word.ends_with("=true") || word.ends_with("=false");
-        is_switch || is_tuning(word) || flags::parse_heap(word).is_some()
-    }
     words.join(" ")
+}
+
+fn is_public(word: &str) -> bool {
+    let is_switch = word.ends_with("=true") || word.ends_with("=false");
+    is_switch || is_tuning(word) || flags::parse_heap(word).is_some()
 }
 
 /// Quotes every value, because Helm renders a number of a million or more as `1e+06`.

@@ -136,11 +136,6 @@ fn parse_progress(message: &str) -> Option<Sign> {
         let pause_ms: u64 = ms.trim_end_matches("ms").parse().ok()?;
         return (pause_ms >= LONG_PAUSE_MS).then_some(Sign::LongPause);
     }
-
-    fn number_after<'a>(message: &'a str, label: &str) -> Option<&'a str> {
-        let (_, rest) = message.split_once(label)?;
-        rest.split(|c: char| !c.is_ascii_alphanumeric()).next()
-    }
     if let Some((_, address)) = message.split_once("election bind port: ") {
         let ip: std::net::IpAddr = parse_address(address)?.ip?.parse().ok()?;
         return ip.is_loopback().then_some(Sign::ElectionPortOnLoopback);
@@ -150,6 +145,11 @@ fn parse_progress(message: &str) -> Option<Sign> {
     }
     let serves = message.contains("Peer state changed: ") && message.ends_with(" - broadcast");
     serves.then_some(Sign::Served)
+}
+
+fn number_after<'a>(message: &'a str, label: &str) -> Option<&'a str> {
+    let (_, rest) = message.split_once(label)?;
+    rest.split(|c: char| !c.is_ascii_alphanumeric()).next()
 }
 
 /// Parses `Cannot open channel to 2 at election address zk-1.zk/10.0.0.7:3888`, and a follower's

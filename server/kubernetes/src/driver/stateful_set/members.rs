@@ -140,17 +140,13 @@ pub(super) fn spare_volumes(
                 .is_some_and(|(created, set_created)| created < set_created),
         });
     }
-
-    fn claim_ordinal(
-        claim: &PersistentVolumeClaim,
-        spec: &StatefulSetSpec,
-        set: &str,
-    ) -> Option<u16> {
-        let name = claim.metadata.name.as_deref()?;
-        claim_templates(spec).find_map(|template| parse_ordinal(name, &format!("{template}-{set}")))
-    }
     volumes.sort_by(|a, b| a.volume.claim.cmp(&b.volume.claim));
     volumes
+}
+
+fn claim_ordinal(claim: &PersistentVolumeClaim, spec: &StatefulSetSpec, set: &str) -> Option<u16> {
+    let name = claim.metadata.name.as_deref()?;
+    claim_templates(spec).find_map(|template| parse_ordinal(name, &format!("{template}-{set}")))
 }
 
 /// Returns the ordinals that should have a pod. `spec.ordinals.start` moves the first one
