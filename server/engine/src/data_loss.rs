@@ -12,7 +12,7 @@ use menagerie_model::{
     Member, MyId, Zxid,
     actions::ActionKind,
     ensemble::member::Srvr,
-    operations::{Check, Condition, DataWatermark, FailureReason, OperationState},
+    operations::{Check, Condition, DataWatermark, FailureReason, OperationState, StepRecord},
 };
 use tracing::warn;
 
@@ -93,13 +93,14 @@ async fn watermark_at_stop(run: &Run<'_>) -> menagerie_store::Result<Option<Data
     else {
         return Ok(None);
     };
-    let stop = store.find_operation(&stop.id).await?.filter(|stop| stop.plan.uid == run.plan.uid);
-    Ok(stop.and_then(|stop| {
-        stop.steps
-            .iter()
-            .filter_map(|record| record.watermark)
-            .max_by_key(|watermark| watermark.zxid)
-    }))
+    match store.find_operation(&stop.id).await? {
+        Some(stop) if stop.plan.uid == run.plan.uid => Ok(highest_watermark(&stop.steps)),
+        _ => Ok(None),
+    }
+}
+
+fn highest_watermark(steps: &[StepRecord]) -> Option<DataWatermark> {
+    steps.iter().filter_map(|record| record.watermark).max_by_key(|watermark| watermark.zxid)
 }
 
 /// Checks that the restarted member has reached the watermark.
@@ -137,15 +138,11 @@ impl Run<'_> {
     /// Fails the operation if the ensemble has less data than when the operation began, or when one
     /// of its members was removed.
     pub(super) fn check_data_loss(&self, snapshot: &Snapshot) -> Result<(), Halt> {
-        let highest = self
-            .progress
-            .steps
-            .iter()
-            .filter_map(|record| record.watermark)
-            .max_by_key(|watermark| watermark.zxid);
-        highest
-            .and_then(|before| detect_loss(snapshot, before))
-            .map_or(Ok(()), |failure| Err(Halt::Failed(failure)))
+        let Some(before) = highest_watermark(&self.progress.steps) else { return Ok(()) };
+        match detect_loss(snapshot, before) {
+            Some(failure) => Err(Halt::Failed(failure)),
+            None => Ok(()),
+        }
     }
 }
 
@@ -157,12 +154,11 @@ fn detect_loss(snapshot: &Snapshot, before: DataWatermark) -> Option<FailureReas
     let has_fewer_znodes = snapshot.status.quorum.voters == 1
         && has_just_restarted
         && is_clearly_fewer(current.znodes, before.znodes);
+    if current.zxid >= before.zxid && !has_fewer_znodes {
+        return None;
+    }
     let after = DataWatermark { zxid: current.zxid, znodes: current.znodes };
-    (current.zxid < before.zxid || has_fewer_znodes).then(|| FailureReason::DataLost {
-        pod: leader.pod.clone(),
-        before,
-        after,
-    })
+    Some(FailureReason::DataLost { pod: leader.pod.clone(), before, after })
 }
 
 #[cfg(test)]

@@ -67,36 +67,38 @@ impl Prometheus<'_> {
         endpoint: &str,
         form: &[(&str, String)],
     ) -> Result<Vec<TimeSeries>, PrometheusError> {
-        let request = CLIENT
-            .post(format!("{}/api/v1/{endpoint}", self.0.url.expose_secret().trim_end_matches('/')))
-            .form(form);
-        let request = self
-            .0
-            .read_token()?
-            .iter()
-            .fold(request, |request, token| request.bearer_auth(token.expose_secret()));
-        let request = self
-            .0
-            .tenant
-            .iter()
-            .fold(request, |request, tenant| request.header("X-Scope-OrgID", tenant));
-        let response =
-            async { request.send().await?.error_for_status()?.json::<QueryResponse>().await };
-        Ok(response.await.map_err(|error| PrometheusError::Http(error.without_url()))?.data.result)
+        let Self(config) = self;
+        let base = config.url.expose_secret().trim_end_matches('/');
+        let mut request = CLIENT.post(format!("{base}/api/v1/{endpoint}")).form(form);
+        if let Some(token) = config.read_token()? {
+            request = request.bearer_auth(token.expose_secret());
+        }
+        if let Some(tenant) = &config.tenant {
+            request = request.header("X-Scope-OrgID", tenant);
+        }
+        let response = send(request).await;
+        let response = response.map_err(|error| PrometheusError::Http(error.without_url()))?;
+        Ok(response.data.result)
     }
 
     /// Builds matchers for this cluster's series in which each label has one of the given values.
     ///
     /// The values are Kubernetes names, so only dots need escaping.
     fn matchers(self, labels: &[(&str, &[&str])]) -> String {
-        let one_of = |(label, values): &(&str, &[&str])| {
-            format!("{label}=~{:?}", values.join("|").replace('.', "[.]"))
-        };
-        let configured = Some(self.0.matchers.trim().trim_matches(['{', '}', ',']))
-            .filter(|configured| !configured.is_empty())
-            .map(str::to_owned);
-        labels.iter().map(one_of).chain(configured).collect::<Vec<_>>().join(",")
+        let mut matchers = Vec::new();
+        for (label, values) in labels {
+            matchers.push(format!("{label}=~{:?}", values.join("|").replace('.', "[.]")));
+        }
+        let configured = self.0.matchers.trim().trim_matches(['{', '}', ',']);
+        if !configured.is_empty() {
+            matchers.push(configured.to_owned());
+        }
+        matchers.join(",")
     }
+}
+
+async fn send(request: reqwest::RequestBuilder) -> reqwest::Result<QueryResponse> {
+    request.send().await?.error_for_status()?.json().await
 }
 
 /// Parses a sample. Returns `None` for NaN and infinity, which a division by zero produces.

@@ -262,15 +262,16 @@ impl MoveService {
         let source = self.open_end(&stored.state.source, &stored.source_uid).await?;
         let target = self.open_end(&stored.state.target, &stored.target_uid).await?;
         let copied = stored.state.source_mark;
-        if Some(source.mark().await?.digest_with_counters()) == copied.map(|mark| mark.digest) {
+        let digest = source.mark().await?.digest_with_counters();
+        if copied.is_some_and(|mark| mark.digest == digest) {
             return Ok(());
         }
         let copy_began_at =
             stored.state.copy.map(|copy| copy.ended_at.plus_ms(-copy.duration_ms.cast_signed()));
         let is_late = |stat: &Stat| match copied {
             Some(mark) => stat.mzxid > mark.newest_write,
-            // An earlier release has made the copy.
-            None => Some(stat.mtime) >= copy_began_at,
+            // A move that an earlier release has stored has no mark.
+            None => copy_began_at.is_none_or(|began_at| stat.mtime >= began_at),
         };
         let target_zxid = stored.target_mark.map_or(Zxid(u64::MAX), |mark| mark.newest_write);
         let znodes = source.find_late_writes(&is_late, &target, target_zxid).await?;

@@ -26,7 +26,9 @@ impl Watched for Pod {
         if self.is_in_stateful_set() {
             // Only one label is needed, and even a one-entry map takes half a kilobyte.
             revision = self.metadata.labels.take().and_then(|mut labels| labels.remove(REVISION));
-            self.spec.containers.iter_mut().for_each(|container| container.server = None);
+            for container in &mut self.spec.containers {
+                container.server = None;
+            }
         }
         self.status
             .conditions

@@ -173,9 +173,8 @@ pub(super) struct JavaAddress {
     pub port: String,
 }
 
-/// Parses  `zk-1.zk/10.0.0.7:3888` or
-/// `/10.0.0.7:3888`. An unresolved name appears as `zk-1.zk/<unresolved>:3888`, or as
-/// `zk-1.zk:3888` in older versions.
+/// Parses `zk-1.zk/10.0.0.7:3888` or `/10.0.0.7:3888`. An unresolved name appears as
+/// `zk-1.zk/<unresolved>:3888`, or as `zk-1.zk:3888` in older versions.
 pub(super) fn parse_address(text: &str) -> Option<JavaAddress> {
     let token = text.split_whitespace().next().filter(|word| word.len() <= MAX_ADDRESS_LEN)?;
     let (host_and_ip, port) = token.rsplit_once(':').filter(|(_, port)| is_number(port))?;

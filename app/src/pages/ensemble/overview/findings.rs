@@ -2,9 +2,11 @@
 //! one that explains it.
 
 use leptos::prelude::*;
+use menagerie_i18n::ensemble::finding::FindingMessages;
 use menagerie_model::Health;
 use menagerie_routes as routes;
 use menagerie_routes::Runbook;
+use menagerie_view::ensemble::page::EnsemblePage;
 
 use super::PageState;
 use crate::{
@@ -14,35 +16,47 @@ use crate::{
     ui::{Icon, IconName, Mark, Panel},
 };
 
+#[derive(Clone, PartialEq)]
+struct Summary {
+    /// The number of findings that the panel lists.
+    open: usize,
+    has_cause: bool,
+    accepted: usize,
+    /// Why an empty list doesn't mean that all is well.
+    caveat: Option<&'static str>,
+    /// The URL of the diagnosis file.
+    file: String,
+}
+
+impl Summary {
+    fn new(page: &EnsemblePage, text: &FindingMessages) -> Self {
+        let status = &page.status;
+        let do_all_serve = status.members.iter().all(|member| member.state.is_serving());
+        let has_expected = status.findings.iter().any(|finding| status.is_expected(finding));
+        let caveat = if status.health == Health::Unknown {
+            Some(text.unknown)
+        } else if has_expected && !do_all_serve {
+            Some(text.expected)
+        } else {
+            None
+        };
+        Self {
+            open: page.other_findings().count(),
+            has_cause: page.cause().is_some(),
+            accepted: status.findings.iter().filter(|finding| page.is_accepted(finding)).count(),
+            caveat,
+            file: routes::diagnosis_file(&status.name).to_string(),
+        }
+    }
+}
+
 /// The findings. The panel is shown even when empty, so the first finding doesn't shift the layout.
 #[component]
 pub fn Findings(state: PageState) -> impl IntoView {
     let text = &messages().finding;
-    let summary = Memo::new(move |_| {
-        state.with(|page| {
-            let accepted =
-                page.status.findings.iter().filter(|finding| page.is_accepted(finding)).count();
-            let caveat = match page.status.health {
-                Health::Unknown => Some(text.unknown),
-                _ if page.status.members.iter().all(|member| member.state.is_serving()) => None,
-                _ => page
-                    .status
-                    .findings
-                    .iter()
-                    .any(|finding| page.status.is_expected(finding))
-                    .then_some(text.expected),
-            };
-            (
-                page.other_findings().count(),
-                page.cause().is_some(),
-                accepted,
-                caveat,
-                routes::diagnosis_file(&page.status.name).to_string(),
-            )
-        })
-    });
+    let summary = Memo::new(move |_| state.with(|page| Summary::new(page, text)));
     reactive(move || {
-        let (open, has_cause, accepted, caveat, file) = summary.get();
+        let Summary { open, has_cause, accepted, caveat, file } = summary.get();
         let end = move || {
             view! {
                 <a class="btn s" href=file.clone() download>

@@ -58,9 +58,9 @@ pub(crate) fn anti_affinity(source: PodTemplateSource, selector: &Value, after: 
     let (required, preferred) =
         AntiAffinity::from_key(after).map(AntiAffinity::topologies).unwrap_or_default();
     let required = required.iter().map(|topology| term(topology, selector)).collect();
-    let preferred = preferred.iter().zip(WEIGHTS).map(|(topology, weight)| {
-json!({"weight": weight, "podAffinityTerm": term(topology, selector)})
-}).collect();
+    let weighted = preferred.iter().map(|topology| term(topology, selector)).zip(WEIGHTS);
+    let preferred =
+        weighted.map(|(term, weight)| json!({"weight": weight, "podAffinityTerm": term})).collect();
     json!({
         "requiredDuringSchedulingIgnoredDuringExecution": list_or_removal(source, required),
         "preferredDuringSchedulingIgnoredDuringExecution": list_or_removal(source, preferred),
