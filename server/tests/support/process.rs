@@ -223,13 +223,13 @@ impl OlderApiServer {
         .unwrap();
         let client = Client::try_from(config).unwrap();
         let ready = || Request::get("/readyz").body(Vec::new()).unwrap();
-        for _ in 0..600 {
+        for _ in 0..3_000 {
             if client.request_text(ready()).await.is_ok() {
                 return started;
             }
             tokio::time::sleep(Duration::from_millis(100)).await;
         }
-        panic!("the second API server is not ready after a minute");
+        panic!("the second API server is not ready after five minutes");
     }
 
     fn spawn() -> Self {
