@@ -100,7 +100,6 @@ async fn action_columns_accept_only_well_formed_keys() {
     let db = TestDatabase::new().await;
     let keys = ActionKind::iter()
         .map(<&str>::from)
-        .into_iter()
         .chain(AuditAction::ALL.map(<&str>::from))
         .chain(["future_action"]);
     let cases: Vec<_> = keys
