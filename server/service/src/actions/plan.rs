@@ -365,7 +365,7 @@ pub(super) fn with_fingerprint(mut plan: Plan) -> Plan {
 mod tests {
     use super::*;
 
-    /// During a rolling upgrade one version shows a plan and another confirms it.
+    /// A script may confirm a plan after an upgrade that it was shown before.
     #[test]
     fn fingerprint_matches_released_build() {
         let released: Plan =
