@@ -6,14 +6,14 @@
 
 use std::{process::ExitCode, time::Duration};
 
-use menagerie_core::{
-    config::Config,
-    error::{Error, Result},
-};
+use backon::{ConstantBuilder, Retryable};
+use menagerie_core::{config::Config, error::Result};
 use menagerie_store::Store;
 use tokio_util::sync::CancellationToken;
 
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
+const RETRY_DELAY: Duration = Duration::from_secs(2);
+const MAX_RETRIES: usize = 5;
 
 /// Prints whether the server would start.
 pub async fn dry_run(config: Config) -> ExitCode {
@@ -31,15 +31,10 @@ pub async fn dry_run(config: Config) -> ExitCode {
 
 async fn try_start(config: Config) -> Result<String> {
     let (setup, _denials) = crate::set_up(config, &CancellationToken::new())?;
-    let postgres = match setup.store.check_connection_within(CONNECT_TIMEOUT).await {
-        Ok(postgres) => postgres,
-        // A network policy or a mesh may keep out this process, and still admit the replicas.
-        Err(error) if error.is_unanswered() => {
-            let cause = Error::from(error).chain();
-            return Ok(format!("the server would start, but its database is unchecked: {cause}"));
-        }
-        Err(error) => return Err(error.into()),
-    };
+    // A network policy may admit a new pod only after some seconds.
+    let backoff = ConstantBuilder::new().with_delay(RETRY_DELAY).with_max_times(MAX_RETRIES);
+    let connect = || setup.store.check_connection_within(CONNECT_TIMEOUT);
+    let postgres = connect.retry(backoff).when(|error| error.is_unanswered()).await?;
     let found = setup.store.check_schema().await?;
     let known = Store::latest_known_migration();
     if found == known {

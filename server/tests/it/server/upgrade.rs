@@ -252,7 +252,7 @@ async fn dry_run_passes_beside_an_earlier_replica_and_changes_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn dry_run_fails_where_a_start_would_and_warns_of_a_silent_database() {
+async fn dry_run_fails_where_a_replica_would_not_become_ready() {
     let database = TestDatabase::at_schema(72).await;
     let dry_run = |url: &str, variables| run_with_env(url, &["serve", "--dry-run"], variables);
     let url = database.url();
@@ -266,9 +266,8 @@ async fn dry_run_fails_where_a_start_would_and_warns_of_a_silent_database() {
     let other_build = "update _sqlx_migrations set checksum = '' where version = 72";
     database.pool.execute(other_build).await.unwrap();
     assert_fails(dry_run(&url, &[]), "migration 72");
-
-    let (code, text) = dry_run(&format!("postgres://menagerie@{}/none", free_address()), &[]);
-    assert!(code == 0 && text.contains("its database is unchecked"), "{text}");
+    let nowhere = free_address().to_string();
+    assert_fails(dry_run(&format!("postgres://menagerie@{nowhere}/none"), &[]), &nowhere);
 }
 
 /// Starts a server for the ensemble, and returns a client that sees it serving.
