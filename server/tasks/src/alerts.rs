@@ -9,7 +9,10 @@ mod notify;
 
 use std::{
     collections::HashMap,
-    sync::Arc,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
     time::{Duration, Instant},
 };
 
@@ -47,7 +50,14 @@ struct AlertState {
 }
 
 /// Runs the alert loops until cancelled.
-pub(crate) async fn run(services: Services, stop: CancellationToken) {
+///
+/// While replicas of an earlier release use the database, alerting is theirs: this one can read
+/// neither the lease nor the mutes.
+pub(crate) async fn run(
+    services: Services,
+    has_earlier_replicas: Arc<AtomicBool>,
+    stop: CancellationToken,
+) {
     let holder = Uuid::now_v7();
     let state = Mutex::new(AlertState::default());
     let started_at = Instant::now();
@@ -58,7 +68,7 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
         loop {
             sleep(EVALUATION_INTERVAL).await;
             let mut state = state.lock().await;
-            if !state.is_standby {
+            if !state.is_standby && !has_earlier_replicas.load(Ordering::Relaxed) {
                 evaluate::evaluate_all(
                     &services,
                     &mut state.tracker,

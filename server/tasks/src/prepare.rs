@@ -1,7 +1,11 @@
 //! Migrates the schema and creates the first administrator as soon as Postgres is reachable. Until
 //! then, Menagerie is read-only.
 
-use std::{collections::HashMap, time::Duration};
+use std::{
+    collections::HashMap,
+    sync::atomic::{AtomicBool, Ordering},
+    time::Duration,
+};
 
 use menagerie_core::error::{Error, Result};
 use menagerie_service::Services;
@@ -11,15 +15,23 @@ use tracing::{info, warn};
 
 const RETRY_DELAY: Duration = Duration::from_secs(2);
 
-/// Migrates the schema, retrying until it succeeds or is cancelled.
-pub(crate) async fn migrate_schema(services: &Services, stop: &CancellationToken) {
-    retry(stop, || migrate_once(services)).await;
+/// Migrates the schema, retrying until it succeeds or is cancelled. Meanwhile it reports whether
+/// replicas of an earlier release are the obstacle.
+pub(crate) async fn migrate_schema(
+    services: &Services,
+    has_earlier_replicas: &AtomicBool,
+    stop: &CancellationToken,
+) {
+    retry(stop, || migrate_once(services, has_earlier_replicas)).await;
 }
 
-async fn migrate_once(services: &Services) -> Result<()> {
+async fn migrate_once(services: &Services, has_earlier_replicas: &AtomicBool) -> Result<()> {
     let ready = async {
         services.store.check_connection().await?;
-        services.store.migrate().await
+        let migrated = services.store.migrate().await;
+        let is_blocked = matches!(migrated, Err(menagerie_store::Error::EarlierReplicas { .. }));
+        has_earlier_replicas.store(is_blocked, Ordering::Relaxed);
+        migrated
     };
     let ready = ready.await.map_err(Error::from);
     services.database_error.send_replace(ready.as_ref().err().map(Error::chain));

@@ -25,6 +25,7 @@ use crate::support::{
     postgres::{TestDatabase, connect_as_application},
     postgres_proxy::PostgresProxy,
     process::{ServerProcess, free_address},
+    receivers::Webhook,
     test_server::{client_builder, test_cluster},
     users::ApiClient,
 };
@@ -45,10 +46,14 @@ struct Replica {
 
 impl Replica {
     fn start(database_url: &str) -> Self {
+        Self::start_with(database_url, "")
+    }
+
+    fn start_with(database_url: &str, more_config: &str) -> Self {
         let listen = free_address();
         let config = format!(
             "listen = '{listen}'\ndatabase_url = '{database_url}'\nlog.filter = 'warn'\n\
-             clusters = [{{ name = 'test', kubeconfig = '{}' }}]\n",
+             clusters = [{{ name = 'test', kubeconfig = '{}' }}]\n{more_config}",
             offline_cluster().kubeconfig.unwrap().display(),
         );
         let mut process = ServerProcess::start_prepared(listen, &config, |command| {
@@ -141,6 +146,28 @@ async fn new_replicas_wait_unready_until_the_earlier_one_is_gone() {
         replica.wait_until_ready().await;
     }
     assert_eq!(schema(&database).await, Store::latest_known_migration());
+}
+
+/// The replica without Postgres starts later, so its alert is due after any of the waiting one.
+#[tokio::test(flavor = "multi_thread")]
+async fn waiting_replica_leaves_alerting_to_the_earlier_one() {
+    let database = TestDatabase::at_schema(72).await;
+    let _earlier = connect_as_application(&database.url(), "menagerie").await;
+    let start = |database_url: &str, webhook: &Webhook| {
+        let receivers = format!("alerts.receivers = [{{ name = 'a', url = '{}' }}]", webhook.url);
+        Replica::start_with(database_url, &receivers)
+    };
+    let (of_waiting, of_cut_off) = (Webhook::start(200).await, Webhook::start(200).await);
+
+    let mut waiting = start(&database.url(), &of_waiting);
+    waiting.wait_for_log(&[EARLIER_REPLICAS]).await;
+    let _cut_off = start(&format!("postgres://menagerie@{}/none", free_address()), &of_cut_off);
+
+    wait_until("the replica without Postgres says so", 180, async || {
+        of_cut_off.alerts().iter().any(|alert| alert["rule"] == "database")
+    })
+    .await;
+    assert_eq!(of_waiting.states(), [""; 0]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
