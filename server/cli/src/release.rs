@@ -7,6 +7,8 @@ use serde_json::Value;
 
 use crate::{Failure, client::ApiClient};
 
+const PROSE_KEYS: [&str; 2] = ["description", "summary"];
+
 /// Returns the note that follows a failure if the server proves to be of another release.
 ///
 /// Asks only a server that has responded to this command, because some commands need none.
@@ -45,7 +47,9 @@ fn describe_mismatch(server: &Value, own: &Value) -> Option<String> {
     let server_version = server["info"]["version"].as_str()?;
     let own_version = own["info"]["version"].as_str()?;
     // `servers` is left out, because it depends on the server's configuration.
-    let is_same_api = server["paths"] == own["paths"] && server["components"] == own["components"];
+    let is_same_api = ["paths", "components"]
+        .iter()
+        .all(|part| without_prose(&server[part]) == without_prose(&own[part]));
     let evidence = if server_version != own_version {
         format!("it is {}, and this command is {own_version}", server_version.escape_debug())
     } else if is_same_api {
@@ -57,6 +61,19 @@ fn describe_mismatch(server: &Value, own: &Value) -> Option<String> {
         "the server runs another release of Menagerie: {evidence}. That may be the cause. Use the \
          `menagerie` program of the server's release"
     ))
+}
+
+/// Drops descriptions and summaries. A property of that name stays, because it is an object.
+fn without_prose(value: &Value) -> Value {
+    match value {
+        Value::Array(items) => items.iter().map(without_prose).collect(),
+        Value::Object(fields) => fields
+            .iter()
+            .filter(|(key, value)| !(value.is_string() && PROSE_KEYS.contains(&key.as_str())))
+            .map(|(key, value)| (key.clone(), without_prose(value)))
+            .collect(),
+        other => other.clone(),
+    }
 }
 
 #[cfg(test)]
@@ -153,6 +170,16 @@ mod tests {
         server["info"]["version"] = json!("0.2.0");
         let note = describe_mismatch(&server, &own).unwrap();
         assert!(note.contains("it is 0.2.0, and this command is 0.1.0"), "{note}");
+    }
+
+    #[test]
+    fn wording_is_no_mismatch_but_a_property_named_description_is() {
+        let own: Value = serde_json::from_str(OWN).unwrap();
+        let mut server = own.clone();
+        server["paths"]["/a"]["description"] = json!("Reworded.");
+        assert_eq!(describe_mismatch(&server, &own), None);
+        server["paths"]["/a"]["description"] = json!({"type": "string"});
+        assert!(describe_mismatch(&server, &own).is_some());
     }
 
     #[test]
