@@ -18,13 +18,8 @@ pub use usage::Usages;
 /// Short, because a page load waits for the query.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-static CLIENT: LazyLock<Client> = LazyLock::new(|| {
-    http_client()
-        .redirect(Policy::none())
-        .timeout(TIMEOUT)
-        .pool_max_idle_per_host(0)
-        .build()
-        .unwrap_or_default()
+static CLIENT: LazyLock<reqwest::Result<Client>> = LazyLock::new(|| {
+    http_client().redirect(Policy::none()).timeout(TIMEOUT).pool_max_idle_per_host(0).build()
 });
 
 /// A client for one cluster's Prometheus.
@@ -37,6 +32,9 @@ pub enum PrometheusError {
     /// The token file can't be read.
     #[error(transparent)]
     Token(#[from] ConfigError),
+    /// The HTTP client can't be built.
+    #[error("could not set up the client for Prometheus")]
+    Client(#[source] &'static reqwest::Error),
     /// The server is unreachable, rejected the query, or isn't Prometheus.
     #[error("could not query Prometheus")]
     Http(#[source] reqwest::Error),
@@ -69,7 +67,8 @@ impl Prometheus<'_> {
     ) -> Result<Vec<TimeSeries>, PrometheusError> {
         let Self(config) = self;
         let base = config.url.expose_secret().trim_end_matches('/');
-        let mut request = CLIENT.post(format!("{base}/api/v1/{endpoint}")).form(form);
+        let client = CLIENT.as_ref().map_err(PrometheusError::Client)?;
+        let mut request = client.post(format!("{base}/api/v1/{endpoint}")).form(form);
         if let Some(token) = config.read_token()? {
             request = request.bearer_auth(token.expose_secret());
         }
