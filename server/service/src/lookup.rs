@@ -151,11 +151,13 @@ impl Lookup {
         *self.tenant_clusters.write() = clusters;
     }
 
-    /// Returns whether any tenant is on the ensemble with this UID.
-    pub(crate) fn has_tenants(&self, host_uid: &Uid) -> bool {
-        let statuses = self.state.statuses.statuses();
-        let mut tenants = statuses.iter().filter_map(|status| status.tenant.as_ref());
-        tenants.any(|tenant| tenant.host_uid == *host_uid)
+    /// Returns the statuses of the tenants on the ensemble with this UID.
+    pub(crate) fn tenants_on(&self, host_uid: &Uid) -> Vec<Arc<EnsembleStatus>> {
+        let mut statuses = self.state.statuses.statuses();
+        statuses.retain(|status| {
+            status.tenant.as_ref().is_some_and(|tenant| tenant.host_uid == *host_uid)
+        });
+        statuses
     }
 }
 

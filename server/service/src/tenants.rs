@@ -166,11 +166,7 @@ impl TenantService {
 
     /// Lists the tenants of a shared ensemble. The caller must have authorized that.
     pub(crate) fn rows_on(&self, host_uid: &Uid) -> Vec<TenantRow> {
-        let mut statuses = self.state.statuses.statuses();
-        statuses.retain(|status| {
-            status.tenant.as_ref().is_some_and(|tenant| tenant.host_uid == *host_uid)
-        });
-        statuses.iter().filter_map(|status| self.to_row(status)).collect()
+        self.lookup.tenants_on(host_uid).iter().filter_map(|status| self.to_row(status)).collect()
     }
 
     fn to_observed(&self, tenant: &Arc<Tenant>) -> ObservedEnsemble {

@@ -38,7 +38,7 @@ impl BackupService {
         // own.
         let has_lost_branches = complete.is_some()
             && complete.max(exact) < recent
-            && !self.lookup.has_tenants(&status.uid);
+            && self.lookup.tenants_on(&status.uid).is_empty();
         let kinds = coverage.kinds();
         Some(
             (kinds.portable && (portable < recent || has_lost_branches))
