@@ -269,11 +269,12 @@ impl BackupService {
         Ok(backups)
     }
 
-    /// Loads the backups page without its rehearsals.
+    /// Loads the backups page. Awaits `rehearsals` only if the ensemble has exact backups.
     pub(crate) async fn load_page(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
+        rehearsals: impl Future<Output = Result<Rehearsals>>,
     ) -> Result<BackupsPage> {
         cx.authorize(Verb::View, name)?;
         self.refresh_modes().await?;
@@ -308,7 +309,7 @@ impl BackupService {
                 .rfind(|backup| self.is_backup_of_current(name, backup))
                 .map(|backup| backup.at),
             backups,
-            rehearsals: Rehearsals::default(),
+            rehearsals: if exact.is_on { rehearsals.await? } else { Rehearsals::default() },
             exact,
             targets: self.restore_targets(cx, &restores).await?,
             restores: restores.into_iter().map(|restore| self.with_address(restore)).collect(),

@@ -19,11 +19,8 @@ impl EnsembleService {
         cx: &RequestContext,
         name: &EnsembleName,
     ) -> Result<BackupsPage> {
-        let mut page = self.backups.load_page(cx, name).await?;
-        if page.exact.is_on {
-            page.rehearsals = self.rehearsals.get_rehearsals(cx, name).await?;
-        }
-        Ok(page)
+        let rehearsals = self.rehearsals.get_rehearsals(cx, name);
+        self.backups.load_page(cx, name, rehearsals).await
     }
 
     /// Lists the connected clients with their rates, pods, watch counts and ephemeral znodes.
