@@ -148,9 +148,4 @@ impl Services {
     fn parts(&self) -> &Parts {
         (*self.0).borrow()
     }
-
-    /// Signals that an operation was requested, changed or ended.
-    pub fn notify_operations_changed(&self) {
-        self.operations_wake.notify_waiters();
-    }
 }

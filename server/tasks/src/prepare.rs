@@ -37,7 +37,7 @@ async fn migrate_once(services: &Services, has_earlier_replicas: &AtomicBool) ->
     services.database_error.send_replace(ready.as_ref().err().map(Error::chain));
     ready?;
     info!("Postgres is ready");
-    services.notify_operations_changed();
+    services.operations_wake.notify_waiters();
     Ok(())
 }
 
