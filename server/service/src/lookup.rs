@@ -161,6 +161,14 @@ impl Lookup {
     }
 }
 
+/// Returns the tenant that this status belongs to. Fails for an ensemble.
+pub(crate) fn require_tenant(status: &EnsembleStatus) -> Result<&Tenant> {
+    status.tenant.as_deref().ok_or_else(|| {
+        let kind = AppError::TenantBlocked { blocker: TenantBlocker::NotATenant };
+        Error::new(kind, format!("`{}` is not a tenant", status.name))
+    })
+}
+
 /// Fails for the cluster of the ensembles that are known only by their address.
 pub(crate) fn require_kubernetes(cluster: &str) -> Result<()> {
     if cluster == BY_ADDRESS {

@@ -44,8 +44,13 @@ use tokio::sync::{Mutex, Notify, watch};
 use typed_builder::TypedBuilder;
 
 use crate::{
-    admission::AdmissionService, audit::AuditService, backups::BackupService,
-    clients::ClientService, lookup::Lookup, self_service::PolicyService, sessions::SessionService,
+    admission::AdmissionService,
+    audit::AuditService,
+    backups::BackupService,
+    clients::ClientService,
+    lookup::{Lookup, require_tenant},
+    self_service::PolicyService,
+    sessions::SessionService,
     znodes::ZnodeService,
 };
 
@@ -79,13 +84,13 @@ impl TenantService {
         let rights = cx.rights();
         let mut statuses = self.state.statuses.statuses();
         statuses.retain(|status| status.tenant.is_some() && rights.may(Verb::View, &status.name));
-        statuses.iter().filter_map(|status| self.to_row(status)).collect()
+        statuses.iter().filter_map(|status| self.find_row(status)).collect()
     }
 
     pub fn get_tenant(&self, cx: &RequestContext, name: &EnsembleName) -> Result<TenantRow> {
         cx.authorize(Verb::View, name)?;
-        self.to_row(&*self.lookup.status_of(name)?)
-            .ok_or_else(|| blocked(TenantBlocker::NotATenant))
+        let status = self.lookup.status_of(name)?;
+        Ok(self.to_row(&status, require_tenant(&status)?))
     }
 
     /// Loads a tenant's settings, with the plan of the change that the form has.
@@ -166,7 +171,7 @@ impl TenantService {
 
     /// Lists the tenants of a shared ensemble. The caller must have authorized that.
     pub(crate) fn rows_on(&self, host_uid: &Uid) -> Vec<TenantRow> {
-        self.lookup.tenants_on(host_uid).iter().filter_map(|status| self.to_row(status)).collect()
+        self.lookup.tenants_on(host_uid).iter().filter_map(|status| self.find_row(status)).collect()
     }
 
     fn to_observed(&self, tenant: &Arc<Tenant>) -> ObservedEnsemble {
@@ -183,12 +188,15 @@ impl TenantService {
         observed
     }
 
-    fn to_row(&self, status: &EnsembleStatus) -> Option<TenantRow> {
-        let tenant = status.tenant.as_deref()?;
+    fn find_row(&self, status: &EnsembleStatus) -> Option<TenantRow> {
+        Some(self.to_row(status, status.tenant.as_ref()?))
+    }
+
+    fn to_row(&self, status: &EnsembleStatus, tenant: &Tenant) -> TenantRow {
         let passwords = self.observed_host(tenant).and_then(|host| {
             host.startup.security.as_ref()?.template.users.get(&tenant.user).cloned()
         });
-        Some(TenantRow {
+        TenantRow {
             tenant: tenant.clone(),
             health: status.health,
             used: status
@@ -197,7 +205,7 @@ impl TenantService {
                 .map(|(znodes, bytes)| TenantQuota { znodes, bytes }),
             connect_string: status.client_endpoint.clone(),
             is_rotating: passwords.is_some_and(|passwords| passwords.other.is_some()),
-        })
+        }
     }
 
     /// Returns `None` if the shared ensemble is gone, even if another has its name.

@@ -142,7 +142,7 @@ impl TenantService {
         }
         self.start_change(cx, &plan, reason).await?;
         Ok(Submitted::Started(
-            self.state.statuses.find(&plan.name).and_then(|row| self.to_row(&row.status)),
+            self.state.statuses.find(&plan.name).and_then(|row| self.find_row(&row.status)),
         ))
     }
 

@@ -8,11 +8,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb,
-    audit::AuditAction,
-    error::AppError,
-    tenants::{Tenant, TenantBlocker},
-    znodes::ZnodePath,
+    EnsembleName, Verb, audit::AuditAction, error::AppError, tenants::Tenant, znodes::ZnodePath,
 };
 use menagerie_view::{
     requests::page::Submitted,
@@ -25,7 +21,10 @@ use menagerie_zookeeper::{
 use serde_json::json;
 
 use super::{ZnodeAcl, read_acls};
-use crate::znodes::{AppliedChange, ZnodeAccessError, ZnodeService, change::ChangeRecord};
+use crate::{
+    lookup::require_tenant,
+    znodes::{AppliedChange, ZnodeAccessError, ZnodeService, change::ChangeRecord},
+};
 
 const MAX_LISTED_PATHS: usize = 20;
 /// A change ends once it has reached one of these. Both leave room for one more read within the
@@ -140,13 +139,7 @@ impl ZnodeService {
         cx.authorize_at(Verb::ZnodeWrite, name, &root)?;
         cx.authorize(Verb::View, name)?;
         let status = self.lookup.status_of(name)?;
-        let Some(tenant) = status.tenant.as_deref().cloned() else {
-            let blocker = TenantBlocker::NotATenant;
-            return Err(Error::new(
-                AppError::TenantBlocked { blocker },
-                "could not close the znodes of a tenant",
-            ));
-        };
+        let tenant = require_tenant(&status)?.clone();
         let session = self.require_session(cx, name, &root).await?;
         session.sync().await.map_err(|error| to_error(name, error))?;
         Ok((tenant, session))
