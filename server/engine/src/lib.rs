@@ -24,7 +24,6 @@ mod margin;
 mod observers;
 mod operator_scale;
 mod outage;
-mod outcome;
 mod password;
 mod pods;
 mod preflight;

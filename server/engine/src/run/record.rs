@@ -1,22 +1,52 @@
-//! Records how the work on an operation stopped. Completed work is never reported as failed just
-//! because recording it was delayed.
+//! Records an operation's progress, and how the work on it stopped. Completed work is never
+//! reported as failed just because recording it was delayed.
 
 use backon::{ConstantBuilder, Retryable};
 use futures::TryFutureExt;
-use menagerie_core::error::LogError;
-use menagerie_model::operations::{OperationState, StepState};
-use menagerie_store::{Lease, OperationOutcome};
+use menagerie_core::{clock::Clock, error::LogError};
+use menagerie_model::{
+    EnsembleName, Operation, Timestamp,
+    operations::{ControlRequest, OperationState, StepState},
+};
+use menagerie_state::FleetState;
+use menagerie_store::{Lease, OperationOutcome, Progress};
+use tokio::time::sleep;
 use tracing::warn;
 
-use super::{
-    halt::Halt,
-    run::{RETRY_DELAY, Run},
-};
+use super::{RETRY_DELAY, Run};
+use crate::halt::Halt;
 
 impl Run<'_> {
+    /// Saves the progress and returns any pending control request. Waits while Postgres is
+    /// unavailable, because nothing may be done without a record.
+    pub async fn save(&mut self) -> Result<Option<ControlRequest>, Halt> {
+        self.leader_stats.update(&self.engine.state, self.engine.clock, &mut self.progress);
+        loop {
+            match self.engine.store.save_progress(&self.id, self.holder, &self.progress).await {
+                Ok(Lease::Held { control_request: request }) => {
+                    self.engine.notify_operations_changed();
+                    return Ok(request);
+                }
+                Ok(Lease::Lost) => return Err(Halt::LeaseLost),
+                Err(error) => {
+                    warn!(
+                        operation.id = %self.id,
+                        error = %error,
+                        "could not save the progress of operation {}",
+                        self.id
+                    )
+                }
+            }
+            if self.stop.is_cancelled() {
+                return Err(Halt::ShuttingDown);
+            }
+            sleep(RETRY_DELAY).await;
+        }
+    }
+
     /// Retries until the outcome is recorded or the lease is lost. In the latter case, the next
     /// engine finds every step as it is.
-    pub async fn record_outcome(&mut self, halt: Halt) -> Halt {
+    pub(super) async fn record_outcome(&mut self, halt: Halt) -> Halt {
         let now = self.engine.clock.now();
         if let Some(record) = self.progress.steps.get_mut(self.step_index) {
             match &halt {
@@ -90,5 +120,33 @@ impl Run<'_> {
             Halt::Failed(failure) => OperationOutcome::Failed(failure.clone()),
         };
         store.finish(&self.id, self.holder, &outcome, &self.progress, now).await
+    }
+}
+
+/// The longest leaderless period and the number of elections during an operation. Combines the
+/// measurements of previous engines with those that the probes have made since this engine started.
+pub(super) struct LeaderStats {
+    name: EnsembleName,
+    since: Timestamp,
+    longest_before_ms: Option<u64>,
+    elections_before: u16,
+}
+
+impl LeaderStats {
+    /// Continues from the operation's stored measurements.
+    pub(super) fn resume(operation: &Operation, since: Timestamp) -> Self {
+        Self {
+            name: operation.row.ensemble.clone(),
+            since,
+            longest_before_ms: operation.longest_leaderless_ms,
+            elections_before: operation.elections,
+        }
+    }
+
+    /// Writes the current measurements to `progress`.
+    fn update(&self, state: &FleetState, clock: Clock, progress: &mut Progress) {
+        let measured = state.leaders.stats_since(&self.name, self.since, clock.now());
+        progress.longest_leaderless_ms = self.longest_before_ms.max(Some(measured.longest_ms));
+        progress.elections = self.elections_before.saturating_add(measured.elections);
     }
 }
