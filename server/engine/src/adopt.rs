@@ -78,7 +78,7 @@ async fn back_up(run: &mut Run<'_>) -> Result<(), Halt> {
         Condition::BackedUp,
         backup.is_complete(),
         evidence,
-        run.engine.clock.now(),
+        run.clock.now(),
     )])
     .await?;
     if backup.is_complete() || was_reported {
@@ -181,7 +181,7 @@ async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSet, Snapshot), Halt> {
         let is_cached = observed.last_known_good.newest.as_deref() == live.revision()
             && observed.startup.adoption.as_ref().map(|adoption| adoption.stage) == live.stage()
             && (observed.scaling == ScalingMethod::Menagerie) == live.is_adopted();
-        if live.revision().is_some() && is_cached && run.engine.state.is_listed(&name.cluster) {
+        if live.revision().is_some() && is_cached && run.state.is_listed(&name.cluster) {
             return Ok((live, snapshot));
         }
         run.check_deadline(Condition::TemplateWritten)?;

@@ -28,12 +28,12 @@ pub(super) async fn acquire(run: &mut Run<'_>) -> Result<(), Halt> {
         return Ok(());
     }
     let cluster = run.cluster()?;
-    let set = run.engine.state.stateful_set(&run.name);
-    let duration = lease_duration(run.engine);
+    let set = run.state.stateful_set(&run.name);
+    let duration = lease_duration(run.config);
     run.renew_deadline();
     let mut first_seen: Option<(String, Instant)> = None;
     loop {
-        let claimant = LeaseHolder { id: &run.id.0, duration, now: run.engine.clock.now() };
+        let claimant = LeaseHolder { id: &run.id.0, duration, now: run.clock.now() };
         let expired_version = first_seen
             .as_ref()
             .filter(|(_, since)| since.elapsed() > duration)
@@ -52,7 +52,7 @@ pub(super) async fn acquire(run: &mut Run<'_>) -> Result<(), Halt> {
                     Condition::GuardsPass,
                     false,
                     evidence,
-                    run.engine.clock.now(),
+                    run.clock.now(),
                 )])
                 .await?;
                 first_seen.get_or_insert_with(|| (version, Instant::now()));
@@ -67,7 +67,7 @@ pub(super) async fn acquire(run: &mut Run<'_>) -> Result<(), Halt> {
 /// operation waits for the Lease to expire.
 pub(super) async fn release(run: &Run<'_>) {
     let Ok(cluster) = run.cluster() else { return };
-    let set = run.engine.state.stateful_set(&run.name);
+    let set = run.state.stateful_set(&run.name);
     // The write may conflict with a renewal.
     let backoff = ConstantBuilder::new().with_delay(Duration::ZERO).with_max_times(2);
     let attempt = || cluster.release_lease(&run.name.namespace, &set, &run.id.0);
@@ -83,7 +83,7 @@ pub(super) async fn release(run: &Run<'_>) {
 
 /// Renews the Lease periodically, and returns once another holder has taken it over.
 pub(super) async fn renew_until_lost(engine: &Engine, name: &EnsembleName, id: &OperationId) {
-    let duration = lease_duration(engine);
+    let duration = lease_duration(&engine.config.operation);
     let mut was_held = false;
     loop {
         sleep(duration / 3).await;

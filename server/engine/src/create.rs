@@ -32,10 +32,10 @@ pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), H
         return Err(Halt::Failed(FailureReason::EnsembleGone));
     };
     let name = run.name.clone();
-    let clock = run.engine.clock;
+    let clock = run.clock;
     let uid = run.with_retry(|| cluster.apply_bundle(&name, &spec, clock.now(), false)).await?;
     run.record_created_uid(uid);
-    let now = run.engine.clock.now();
+    let now = run.clock.now();
     run.save_checks(vec![check(
         Condition::ObjectsWritten,
         true,
@@ -51,7 +51,7 @@ pub(super) async fn write_objects(run: &mut Run<'_>, count: u16) -> Result<(), H
 /// The `formed` task sets that mark as soon as a majority serves. From then on, a member with an
 /// empty volume joins the others and never forms its own ensemble.
 pub(super) async fn await_serving(run: &mut Run<'_>, voters: u16) -> Result<(), Halt> {
-    let steady_s = run.engine.config.operation.steady_s;
+    let steady_s = run.config.steady_s;
     let is_native = uses_own_bundle(run);
     let refused_record = adopt_record(run, voters).await?;
     run.wait_until(steady_s, |snapshot| {
@@ -118,7 +118,7 @@ async fn adopt_record(run: &mut Run<'_>, voters: u16) -> Result<Option<Check>, H
         let Err(error) = result else { return Ok(None) };
         let evidence =
             format!("/zookeeper-operator/{} CLUSTER_SIZE={voters}: {}", name.name, error.code());
-        let unmet = check(Condition::OwnerCaughtUp, false, evidence, run.engine.clock.now());
+        let unmet = check(Condition::OwnerCaughtUp, false, evidence, run.clock.now());
         if matches!(error, ReconfigError::NoAuth) {
             warn!(ensemble = %name, voters, "could not set the operator's CLUSTER_SIZE: the \
                 members require sign-in or an ACL refuses");

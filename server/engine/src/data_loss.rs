@@ -85,7 +85,7 @@ pub(super) async fn load_stop_watermark(run: &mut Run<'_>) -> Result<(), Halt> {
 }
 
 async fn watermark_at_stop(run: &Run<'_>) -> menagerie_store::Result<Option<DataWatermark>> {
-    let store = &run.engine.store;
+    let store = run.store;
     let newest = store.recent_operations(&run.name, MAX_OPERATIONS_SEARCHED).await?;
     let Some(stop) = newest
         .into_iter()

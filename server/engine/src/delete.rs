@@ -35,7 +35,7 @@ pub(super) async fn delete_object(
     loop {
         let remaining = pending_finalizers(run, object).await?;
         let pods = remaining_workloads(run, stateful_sets)?;
-        let now = run.engine.clock.now();
+        let now = run.clock.now();
         let is_gone = remaining.is_none() && pods.is_empty();
         gone_since = if is_gone { gone_since.or(Some(now)) } else { None };
         let evidence =
@@ -79,7 +79,7 @@ pub(super) async fn remove_finalizer(
         Condition::FinalizerRemoved,
         true,
         finalizer,
-        run.engine.clock.now(),
+        run.clock.now(),
     )])
     .await
 }
@@ -110,7 +110,7 @@ pub(super) async fn delete_auxiliary(run: &mut Run<'_>, include_secret: bool) ->
     let cluster = run.cluster()?;
     let name = run.name.clone();
     let deleted = run.with_retry(|| cluster.delete_auxiliary(&name, include_secret)).await?;
-    let now = run.engine.clock.now();
+    let now = run.clock.now();
     run.save_checks(vec![check(Condition::ObjectGone, true, deleted.to_string(), now)]).await
 }
 
@@ -157,7 +157,7 @@ fn timeout_error(run: &Run<'_>, object: &ObjectRef, remaining: Option<Vec<String
                 if remaining.is_some() { Condition::ObjectGone } else { Condition::PodsGone };
             Halt::Failed(FailureReason::TimedOut {
                 condition,
-                after_s: run.engine.config.operation.step_timeout_s,
+                after_s: run.config.step_timeout_s,
             })
         }
     }

@@ -89,7 +89,7 @@ async fn await_version(run: &mut Run<'_>, version: &str) -> Result<Snapshot, Hal
         let image = snapshot.observed.image.as_deref();
         if deployed::has_version(image, version)
             && !snapshot.observed.rolling_out
-            && run.engine.state.is_listed(&run.name.cluster)
+            && run.state.is_listed(&run.name.cluster)
         {
             return Ok(snapshot);
         }

@@ -66,11 +66,11 @@ pub(super) async fn remove_pod(
                     Condition::BudgetAllows,
                     false,
                     message,
-                    run.engine.clock.now(),
+                    run.clock.now(),
                 )])
                 .await?;
                 if Instant::now() >= run.deadline {
-                    let after_s = run.engine.config.operation.step_timeout_s;
+                    let after_s = run.config.step_timeout_s;
                     return Err(Halt::Blocked(FailureReason::TimedOut {
                         condition: Condition::BudgetAllows,
                         after_s,

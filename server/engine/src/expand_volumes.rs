@@ -55,7 +55,7 @@ pub(super) async fn expand_claims(
             Condition::VolumesExpanded,
             pending.is_empty(),
             evidence,
-            run.engine.clock.now(),
+            run.clock.now(),
         )])
         .await?;
         if pending.is_empty() {
@@ -73,7 +73,7 @@ pub(super) async fn recover_members(run: &mut Run<'_>, pods: &[PlannedPod]) -> R
     for planned in pods {
         skip_back_off(run, planned).await?;
     }
-    let steady_s = run.engine.config.operation.steady_s;
+    let steady_s = run.config.steady_s;
     run.wait_until(steady_s, |snapshot| {
         // The page has one row for each condition, so it shows the first member that isn't back.
         let mut checks = Vec::new();

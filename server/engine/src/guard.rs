@@ -81,7 +81,7 @@ pub(super) async fn await_passing_snapshot(
     loop {
         // This can take seconds, so the snapshot that decides is taken after it.
         if may_affect_quorum
-            && let Some(earlier) = Snapshot::take(run.engine, &run.name)
+            && let Some(earlier) = Snapshot::take(run.state, &run.name, run.clock)
             && contact.refresh(run, &earlier, target.resolve(run, &earlier)).await
         {
             freshness = FreshnessCheck::new();
@@ -103,7 +103,7 @@ pub(super) async fn await_passing_snapshot(
             Condition::GuardsPass,
             passes,
             evidence,
-            run.engine.clock.now(),
+            run.clock.now(),
         )])
         .await?;
         match (snapshot, &blocker) {
@@ -261,8 +261,8 @@ impl FreshnessCheck {
             .iter()
             .filter(|member| run.plan.is_for_outage() && member.state == MemberState::NotServing)
             .map(|member| member.pod.as_str());
-        let since = run.engine.clock.now().plus_ms(-(self.since.elapsed().as_millis() as i64));
-        run.engine.state.all_serving_since(&run.name, serving_pods, self.since)
-            && run.engine.state.all_waiting_since(&run.name, waiting_pods, since)
+        let since = run.clock.now().plus_ms(-(self.since.elapsed().as_millis() as i64));
+        run.state.all_serving_since(&run.name, serving_pods, self.since)
+            && run.state.all_waiting_since(&run.name, waiting_pods, since)
     }
 }

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use menagerie_core::config::OperationConfig;
 use menagerie_model::OperationId;
 use menagerie_store::Lease;
 use tokio::time::{Instant, sleep_until, timeout_at};
@@ -11,8 +12,8 @@ use tracing::warn;
 use super::Engine;
 
 /// Returns how long a lease lasts without renewal.
-pub(super) fn lease_duration(engine: &Engine) -> Duration {
-    Duration::from_secs(u64::from(engine.config.operation.lease_s))
+pub(super) fn lease_duration(config: &OperationConfig) -> Duration {
+    Duration::from_secs(u64::from(config.lease_s))
 }
 
 /// Renews the lease three times per lease duration. Returns once another engine has taken it, or it
@@ -20,7 +21,7 @@ pub(super) fn lease_duration(engine: &Engine) -> Duration {
 ///
 /// Uses the monotonic clock and gives up early, so that this engine stops before another may start.
 pub(super) async fn renew_until_lost(engine: &Engine, holder: &str, id: &OperationId) {
-    let duration = lease_duration(engine);
+    let duration = lease_duration(&engine.config.operation);
     let renew = move || async move {
         let result = engine.store.renew_lease(id, holder, duration).await;
         result

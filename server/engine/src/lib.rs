@@ -113,7 +113,7 @@ impl Engine {
 }
 
 async fn lease_next(engine: &Engine, holder: &str) -> Option<Operation> {
-    let duration = heartbeat::lease_duration(engine);
+    let duration = heartbeat::lease_duration(&engine.config.operation);
     // In a cluster that isn't synced yet, or isn't configured on this replica, every ensemble would
     // appear to be gone.
     let ready_clusters: Vec<String> = engine

@@ -77,7 +77,7 @@ impl Run<'_> {
     /// Fails the operation if the ensemble has been missing for `GONE_AFTER` although the watch is
     /// working.
     pub fn check_exists(&mut self, exists: bool) -> Result<(), Halt> {
-        let cluster = self.engine.clusters.find(&self.name.cluster);
+        let cluster = self.clusters.find(&self.name.cluster);
         let is_watch_current = cluster
             .is_some_and(|cluster| cluster.state().ready && cluster.unreachable_since().is_none());
         if exists || !is_watch_current || self.plan.uid.is_empty() {

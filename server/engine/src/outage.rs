@@ -162,7 +162,7 @@ pub(super) async fn try_while_stopped(
 }
 
 async fn await_loaded(run: &mut Run<'_>, myid: MyId, replaced: Option<&str>) -> Result<(), Halt> {
-    let steady_s = run.engine.config.operation.steady_s;
+    let steady_s = run.config.steady_s;
     run.wait_until(steady_s, |snapshot| {
         let member = snapshot.member(myid);
         let has_loaded = member.is_some_and(|member| {

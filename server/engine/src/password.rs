@@ -121,7 +121,7 @@ async fn await_operator(run: &mut Run<'_>) -> Result<(), Halt> {
     let members = run.plan.now.voters.len() as u32;
     run.renew_deadline();
     run.deadline +=
-        Duration::from_secs(run.engine.config.operation.step_timeout_s.into()) * members;
+        Duration::from_secs(run.config.step_timeout_s.into()) * members;
     run.wait_until(platform::OPERATOR_S, |snapshot| {
         let is_passed_on = snapshot.status.chain.iter().all(|layer| !layer.behind);
         let is_settled = has_down_voter || !snapshot.observed.rolling_out;

@@ -42,7 +42,7 @@ pub(super) async fn write(run: &mut Run<'_>, object: &PodObject) -> Result<(), H
             Condition::TemplateWritten,
             met,
             format_evidence(&changes, &current.values),
-            run.engine.clock.now(),
+            run.clock.now(),
         )])
         .await?;
         if met {

@@ -25,7 +25,7 @@ pub(super) async fn await_pass(run: &mut Run<'_>, pod: &str) -> Result<(), Halt>
             else {
                 return Ok(());
             };
-            run.save_checks(vec![check(Condition::GuardsPass, false, pod, run.engine.clock.now())])
+            run.save_checks(vec![check(Condition::GuardsPass, false, pod, run.clock.now())])
                 .await?;
             if Instant::now() >= deadline {
                 return Err(Halt::Blocked(FailureReason::GuardFailed { fact }));

@@ -47,7 +47,7 @@ impl Change<'_> {
 }
 
 pub(super) async fn recreate(run: &mut Run<'_>, change: Change<'_>) -> Result<(), Halt> {
-    let store = &run.engine.store;
+    let store = run.store;
     let saved = with_postgres(run, || store.recreations())
         .await?
         .into_iter()
@@ -208,12 +208,12 @@ async fn await_stand_in(run: &Run<'_>, is_expected: bool) -> Result<(), Halt> {
 }
 
 async fn report(run: &mut Run<'_>, is_done: bool, evidence: String) -> Result<(), Halt> {
-    run.save_checks(vec![check(Condition::PodsAdopted, is_done, evidence, run.engine.clock.now())])
+    run.save_checks(vec![check(Condition::PodsAdopted, is_done, evidence, run.clock.now())])
         .await
 }
 
 async fn save(run: &Run<'_>, record: &Recreation) -> Result<(), Halt> {
-    with_postgres(run, || run.engine.store.save_recreation(record)).await
+    with_postgres(run, || run.store.save_recreation(record)).await
 }
 
 /// Retries a query. The heartbeat decides when the outage has lasted too long.

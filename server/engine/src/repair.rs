@@ -24,7 +24,7 @@ use super::{
 pub(super) async fn restore_image(run: &mut Run<'_>, image: &str) -> Result<(), Halt> {
     let target = patch_target(run, Condition::ImageWritten).await?;
     run.apply(&mut RestoreImage { target, image }).await?;
-    run.save_checks(vec![check(Condition::ImageWritten, true, image, run.engine.clock.now())]).await
+    run.save_checks(vec![check(Condition::ImageWritten, true, image, run.clock.now())]).await
 }
 
 struct RestoreImage<'a> {
@@ -87,7 +87,7 @@ pub(super) async fn clear_upgrade(run: &mut Run<'_>, image: &str) -> Result<(), 
         let snapshot = run.snapshot().await?;
         let observed_image = snapshot.as_ref().and_then(|snapshot| snapshot.observed.image.clone());
         let met = observed_image.as_deref().is_some_and(|actual| may_stand_for(actual, image));
-        let now = run.engine.clock.now();
+        let now = run.clock.now();
         let status = check(
             Condition::StatusCleared,
             !current.is_blocked,

@@ -43,7 +43,7 @@ pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Resu
     run.renew_deadline();
     let planned = run.plan.now.voters.len() as u16;
     let down = run.planned_down_voters();
-    let steady_s = run.engine.config.operation.steady_s;
+    let steady_s = run.config.steady_s;
     let uid = &lost.uid.clone().unwrap_or_default();
     let mut target_zxid: Option<Zxid> = None;
     run.wait_until(steady_s, |snapshot| {
@@ -64,8 +64,8 @@ pub(super) async fn replace_member(run: &mut Run<'_>, lost: &LostMember) -> Resu
 pub(super) async fn save_member_data(run: &mut Run<'_>, myid: MyId, pod: &str) -> Result<(), Halt> {
     let services = run.services;
     let (name, id) = (run.name.clone(), run.id.clone());
-    run.save_checks(vec![check(Condition::DataSaved, false, "", run.engine.clock.now())]).await?;
-    let after_s = u32::from(run.engine.config.backup.max_minutes) * 60;
+    run.save_checks(vec![check(Condition::DataSaved, false, "", run.clock.now())]).await?;
+    let after_s = run.backup_timeout_s;
     let export =
         timeout(Duration::from_secs(after_s.into()), services.export_member(&name, pod, &id));
     let result = run.until_interrupted(export).await?;
@@ -87,7 +87,7 @@ pub(super) async fn save_member_data(run: &mut Run<'_>, myid: MyId, pod: &str) -
         member.myid = myid,
         "saved the member's znodes as {key}"
     );
-    run.save_checks(vec![check(Condition::DataSaved, true, key, run.engine.clock.now())]).await
+    run.save_checks(vec![check(Condition::DataSaved, true, key, run.clock.now())]).await
 }
 
 /// Renews the evidence that the guards go by. After a difference that is worth the time that a
@@ -199,7 +199,7 @@ pub(super) async fn await_gone(run: &mut Run<'_>, lost: &LostMember) -> Result<(
             .snapshot()
             .await?
             .is_none_or(|snapshot| lost.uid.is_some() && pod_uid(&snapshot, lost.myid) == lost.uid);
-        let now = run.engine.clock.now();
+        let now = run.clock.now();
         let names = lost
             .claims()
             .map(|claim| claim.name.clone())
@@ -219,7 +219,7 @@ pub(super) async fn await_gone(run: &mut Run<'_>, lost: &LostMember) -> Result<(
             let condition = if has_pod { Condition::PodGone } else { Condition::VolumeGone };
             return Err(Halt::Failed(FailureReason::TimedOut {
                 condition,
-                after_s: run.engine.config.operation.step_timeout_s,
+                after_s: run.config.step_timeout_s,
             }));
         }
         run.tick().await?;

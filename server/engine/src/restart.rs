@@ -24,7 +24,7 @@ pub(super) fn put_leader_last(run: &mut Run<'_>) {
     if !matches!(run.progress.steps[run.step_index].step, Step::RestartMember { .. }) {
         return;
     }
-    let leader = Snapshot::take(run.engine, &run.name)
+    let leader = Snapshot::take(run.state, &run.name, run.clock)
         .and_then(|snapshot| snapshot.leader().map(|leader| leader.myid));
     if let Some(leader) = leader {
         let steps = &mut run.progress.steps[run.step_index..];
@@ -80,7 +80,7 @@ pub(super) async fn restart_member(
         voters: run.plan.now.voters.len() as u16,
         down: run.planned_down_voters(),
     };
-    let steady_s = run.engine.config.operation.steady_s;
+    let steady_s = run.config.steady_s;
     let version = match &run.plan.intent {
         Intent::Upgrade { version, .. } => Some(version.clone()),
         _ => None,

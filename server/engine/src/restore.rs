@@ -154,7 +154,7 @@ async fn record(
     met: bool,
     evidence: impl Into<String>,
 ) -> Result<(), Halt> {
-    run.save_checks(vec![check(condition, met, evidence.into(), run.engine.clock.now())]).await
+    run.save_checks(vec![check(condition, met, evidence.into(), run.clock.now())]).await
 }
 
 /// Waits for work that grows with the data, so the step's timeout doesn't apply.
@@ -164,7 +164,7 @@ async fn supervise<T>(
     work: impl Future<Output = Result<T, Error>>,
 ) -> Result<T, Halt> {
     record(run, condition, false, "").await?;
-    let after_s = u32::from(run.engine.config.backup.max_minutes) * 60;
+    let after_s = run.backup_timeout_s;
     match run.until_interrupted(timeout(Duration::from_secs(after_s.into()), work)).await? {
         Ok(result) => result.map_err(|error| failed(error.chain())),
         Err(_) => Err(Halt::Failed(FailureReason::TimedOut { condition, after_s })),
@@ -265,7 +265,7 @@ async fn switch(run: &mut Run<'_>) -> Result<(), Halt> {
             return Err(Halt::Aborted);
         }
         // The next transactions don't continue the shipped ones.
-        if let Err(error) = run.engine.store.close_log_chain(&run.plan.uid).await {
+        if let Err(error) = run.store.close_log_chain(&run.plan.uid).await {
             warn!(operation.id = %run.id, %error, "could not stop shipping the logs of `{name}`");
             run.sleep(RETRY_DELAY).await?;
             continue;
@@ -282,7 +282,7 @@ async fn switch(run: &mut Run<'_>) -> Result<(), Halt> {
 /// A running pod sees a changed ConfigMap only after a minute or two, but a new one at once.
 async fn recreate_held_pods(run: &mut Run<'_>) -> Result<(), Halt> {
     let cluster = run.cluster()?;
-    let Some(snapshot) = Snapshot::take(run.engine, &run.name) else { return Ok(()) };
+    let Some(snapshot) = Snapshot::take(run.state, &run.name, run.clock) else { return Ok(()) };
     let answers = ask_held(&members(run)).await;
     for member in snapshot
         .status

@@ -6,30 +6,43 @@ mod sequence;
 
 use std::{sync::Arc, time::Duration};
 
-use menagerie_kubernetes::Cluster;
+use menagerie_core::{clock::Clock, config::OperationConfig};
+use menagerie_kubernetes::{Cluster, Clusters};
 use menagerie_model::{
     EnsembleName, Operation, OperationId, Timestamp, Uid,
     operations::{Condition, FailureReason},
     plan::Plan,
 };
-use menagerie_store::Progress;
+use menagerie_state::FleetState;
+use menagerie_store::{Progress, Store};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use self::record::LeaderStats;
+use self::record::Recorder;
 use super::{Engine, halt::Halt, services::Services};
 
 /// The delay between attempts to reach Postgres. The heartbeat decides when the outage has lasted
 /// too long.
 pub(super) const RETRY_DELAY: Duration = Duration::from_secs(1);
 
-/// A running operation.
+/// A running operation. Its public fields are all that a step may touch.
 pub(super) struct Run<'a> {
-    pub engine: &'a Engine,
+    pub config: &'a OperationConfig,
+    /// How long saving or restoring an ensemble's data may take.
+    pub backup_timeout_s: u32,
+    pub clock: Clock,
+    pub store: &'a Store,
+    pub clusters: &'a Clusters,
+    pub state: &'a FleetState,
     pub services: &'a dyn Services,
+    pub stop: &'a CancellationToken,
+
+    pub id: OperationId,
     pub name: EnsembleName,
     pub plan: Plan,
-    pub stop: &'a CancellationToken,
+    pub requested_by: String,
+    pub requested_at: Timestamp,
+
     pub progress: Progress,
     /// The index of the current step.
     pub step_index: usize,
@@ -47,11 +60,8 @@ pub(super) struct Run<'a> {
     /// The time since which OpenSaola has been rejecting the spec. The problem's own time restarts
     /// whenever its message changes.
     pub rejected_since: Option<Timestamp>,
-    pub holder: &'a str,
-    pub id: OperationId,
-    pub requested_by: String,
-    pub requested_at: Timestamp,
-    leader_stats: LeaderStats,
+
+    recorder: Recorder<'a>,
     abort_checked_at: Instant,
 }
 
@@ -63,14 +73,22 @@ impl<'a> Run<'a> {
         operation: Operation,
         stop: &'a CancellationToken,
     ) -> Self {
-        let leader_stats = LeaderStats::resume(&operation, engine.clock.now());
+        let recorder = Recorder::new(engine, holder, &operation);
         let created_uid = operation.steps.iter().find_map(|record| record.created_uid.clone());
         Self {
-            engine,
+            config: &engine.config.operation,
+            backup_timeout_s: u32::from(engine.config.backup.max_minutes) * 60,
+            clock: engine.clock,
+            store: &engine.store,
+            clusters: &engine.clusters,
+            state: &engine.state,
             services: &*engine.services,
+            stop,
+            id: operation.row.id,
             name: operation.row.ensemble,
             plan: Plan { uid: created_uid.unwrap_or(operation.plan.uid), ..operation.plan },
-            stop,
+            requested_by: operation.row.requested_by,
+            requested_at: operation.row.requested_at,
             progress: Progress {
                 steps: operation.steps,
                 longest_leaderless_ms: operation.longest_leaderless_ms,
@@ -83,20 +101,15 @@ impl<'a> Run<'a> {
             sync_timeout_s: None,
             unschedulable_since: None,
             rejected_since: None,
-            leader_stats,
+            recorder,
             abort_checked_at: Instant::now(),
-            holder,
-            id: operation.row.id,
-            requested_by: operation.row.requested_by,
-            requested_at: operation.row.requested_at,
         }
     }
 
     /// Returns the ensemble's Kubernetes cluster. If the cluster is no longer configured, the
     /// ensemble counts as gone.
     pub fn cluster(&self) -> Result<Arc<Cluster>, Halt> {
-        self.engine
-            .clusters
+        self.clusters
             .find(&self.name.cluster)
             .ok_or(Halt::Failed(FailureReason::EnsembleGone))
     }
@@ -115,12 +128,12 @@ impl<'a> Run<'a> {
     /// Restarts the timeout, for a step or for the next member within it.
     pub fn renew_deadline(&mut self) {
         self.deadline = Instant::now()
-            + Duration::from_secs(u64::from(self.engine.config.operation.step_timeout_s));
+            + Duration::from_secs(u64::from(self.config.step_timeout_s));
     }
 
     /// Fails the step if its deadline has passed.
     pub fn check_deadline(&self, condition: Condition) -> Result<(), Halt> {
-        let after_s = self.engine.config.operation.step_timeout_s;
+        let after_s = self.config.step_timeout_s;
         if Instant::now() < self.deadline {
             Ok(())
         } else {

@@ -178,5 +178,5 @@ async fn read_replicas(run: &mut Run<'_>) -> Result<menagerie_kubernetes::LiveRe
 
 /// Returns the name of the StatefulSet after which the pods are named.
 pub(super) fn stateful_set(run: &Run<'_>) -> String {
-    run.engine.state.stateful_set(&run.name)
+    run.state.stateful_set(&run.name)
 }

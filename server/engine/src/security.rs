@@ -73,7 +73,7 @@ async fn begin_round(run: &mut Run<'_>, from: &Security, to: &Security) -> Resul
 async fn await_certificates(run: &mut Run<'_>, security: &Security) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let name = run.name.clone();
-    let clock = run.engine.clock;
+    let clock = run.clock;
     let Some(source) = final_configuration(run).and_then(|last| last.certificate_source().cloned())
     else {
         return Ok(());
@@ -150,7 +150,7 @@ pub(super) async fn verify_member(run: &mut Run<'_>, pod: &str) -> Result<(), Ha
             .map(|(expectation, _)| expectation)
             .collect();
         let verified =
-            check(Condition::AccessVerified, is_met, listed.join(", "), run.engine.clock.now());
+            check(Condition::AccessVerified, is_met, listed.join(", "), run.clock.now());
         run.save_checks([earlier_checks.clone(), vec![verified]].concat()).await?;
         if is_met {
             return Ok(());
@@ -186,7 +186,7 @@ fn state_of(snapshot: &Snapshot) -> SecurityState {
 async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSecurity, SecurityState, Snapshot), Halt> {
     let cluster = run.cluster()?;
     let name = run.name.clone();
-    let clock = run.engine.clock;
+    let clock = run.clock;
     loop {
         let snapshot = run.await_snapshot().await?;
         let live = run.with_retry(|| cluster.fetch_security(&name, clock.now())).await?;
@@ -199,7 +199,7 @@ async fn read_settled(run: &mut Run<'_>) -> Result<(LiveSecurity, SecurityState,
         let is_observed = live.is_effective || !snapshot.observed.update_strategy.is_on_delete();
         if live.security.as_ref() == Some(&state.template)
             && is_observed
-            && run.engine.state.is_listed(&name.cluster)
+            && run.state.is_listed(&name.cluster)
         {
             return Ok((live, state, snapshot));
         }

@@ -45,7 +45,7 @@ pub(super) async fn require_restart(
     run: &mut Run<'_>,
     object: &SettingsObject,
 ) -> Result<(), Halt> {
-    record_write_time(run, object, run.engine.clock.now()).await
+    record_write_time(run, object, run.clock.now()).await
 }
 
 /// Writes these changes and waits for the ConfigMap, without recording the time of the write.
@@ -58,7 +58,7 @@ pub(super) async fn write_changes(
     if let Some(is_on) = metrics_switch(changes) {
         let cluster = run.cluster()?;
         let name = run.name.clone();
-        let now = run.engine.clock.now();
+        let now = run.clock.now();
         run.with_retry(|| cluster.expose_metrics(&name, is_on, now, false)).await?;
     }
     loop {
@@ -67,11 +67,11 @@ pub(super) async fn write_changes(
             changes.iter().all(|change| change.is_applied(values, object.source))
         });
         let evidence = values.map(|values| format_evidence(changes, &values)).unwrap_or_default();
-        let written = check(Condition::SettingsWritten, met, evidence, run.engine.clock.now());
+        let written = check(Condition::SettingsWritten, met, evidence, run.clock.now());
         let idle = if met { None } else { find_idle_owner(run, object, &written).await? };
         let owner_check = idle
             .as_ref()
-            .map(|(problem, since)| idle_owner_check(problem, *since, run.engine.clock.now()));
+            .map(|(problem, since)| idle_owner_check(problem, *since, run.clock.now()));
         run.save_checks([written].into_iter().chain(owner_check).collect()).await?;
         if met {
             return Ok(());

@@ -3,16 +3,15 @@
 
 use std::sync::Arc;
 
-use menagerie_core::observed::ObservedEnsemble;
+use menagerie_core::{clock::Clock, observed::ObservedEnsemble};
 use menagerie_model::{
-    EnsembleStatus, Member, MyId, Timestamp,
+    EnsembleName, EnsembleStatus, Member, MyId, Timestamp,
     ensemble::{
         finding::Finding,
         member::{Mntr, PodFacts, Srvr},
     },
 };
-
-use super::Engine;
+use menagerie_state::FleetState;
 
 /// An ensemble's state at one moment.
 pub(super) struct Snapshot {
@@ -23,10 +22,10 @@ pub(super) struct Snapshot {
 
 impl Snapshot {
     /// Takes a snapshot. Returns `None` if the ensemble isn't in memory.
-    pub fn take(engine: &Engine, name: &menagerie_model::EnsembleName) -> Option<Self> {
-        let row = engine.state.statuses.find(name)?;
-        let observed = engine.state.observed(name)?;
-        Some(Self { status: row.status, observed, at: engine.clock.now() })
+    pub fn take(state: &FleetState, name: &EnsembleName, clock: Clock) -> Option<Self> {
+        let row = state.statuses.find(name)?;
+        let observed = state.observed(name)?;
+        Some(Self { status: row.status, observed, at: clock.now() })
     }
 
     pub fn member(&self, myid: MyId) -> Option<&Member> {

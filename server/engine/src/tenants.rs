@@ -18,7 +18,7 @@ pub(super) async fn save(
 ) -> Result<(), Halt> {
     guard::ensure_allowed(run).await?;
     let (services, name) = (run.services, run.name.clone());
-    run.save_checks(vec![check(Condition::DataSaved, false, "", run.engine.clock.now())]).await?;
+    run.save_checks(vec![check(Condition::DataSaved, false, "", run.clock.now())]).await?;
     let unsaved = run
         .until_interrupted(services.save_tenants(&name, excused, locks_out))
         .await?
@@ -34,7 +34,7 @@ pub(super) async fn save(
         Condition::DataSaved,
         names.is_empty(),
         evidence,
-        run.engine.clock.now(),
+        run.clock.now(),
     )])
     .await
 }
@@ -53,7 +53,7 @@ pub(super) async fn close_root(run: &mut Run<'_>) -> Result<(), Halt> {
         Condition::AccessVerified,
         true,
         "/, /zookeeper/quota",
-        run.engine.clock.now(),
+        run.clock.now(),
     )])
     .await
 }

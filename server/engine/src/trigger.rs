@@ -34,7 +34,7 @@ pub(super) async fn trigger(
 ) -> Result<(), Halt> {
     let request = RestartRequest { id: run.id.0.clone(), at: run.requested_at };
     run.apply(&mut SetTrigger { trigger, request: &request }).await?;
-    let written = check(Condition::TriggerWritten, true, trigger.object(), run.engine.clock.now());
+    let written = check(Condition::TriggerWritten, true, trigger.object(), run.clock.now());
     // If a previous engine wrote the trigger, its saved check has the time.
     let saved = &run.progress.steps[run.step_index].checks;
     let written = saved
@@ -50,7 +50,7 @@ pub(super) async fn trigger(
             Condition::RestartBegun,
             evidence.is_some(),
             evidence.clone().unwrap_or_default(),
-            run.engine.clock.now(),
+            run.clock.now(),
         );
         run.save_checks(vec![written.clone(), started]).await?;
         if evidence.is_some() {
@@ -61,7 +61,7 @@ pub(super) async fn trigger(
                 problem: OperatorProblem::Refused { object: trigger.object(), reason },
             }));
         }
-        if written.at.seconds_until(run.engine.clock.now()) >= START_TIMEOUT_S {
+        if written.at.seconds_until(run.clock.now()) >= START_TIMEOUT_S {
             return Err(withdraw(run, trigger, &request, &written).await?);
         }
         run.tick().await?;
@@ -77,7 +77,7 @@ pub(super) async fn await_restart(run: &mut Run<'_>, pods: &[PlannedPod]) -> Res
     }
     run.renew_deadline();
     let voters = run.plan.now.voters.len() as u16;
-    let steady_s = run.engine.config.operation.steady_s;
+    let steady_s = run.config.steady_s;
     run.wait_until(steady_s, |snapshot| {
         let all = pods_replaced(snapshot, pods, pods.len());
         let ended = Check { met: all.met && !snapshot.observed.rolling_out, ..all };
@@ -194,7 +194,7 @@ async fn withdraw(
             Err(error) => run.wait_to_retry(error).await?,
         }
     };
-    let now: Timestamp = run.engine.clock.now();
+    let now: Timestamp = run.clock.now();
     let not_started =
         check(Condition::RestartBegun, false, format!("nothing in {START_TIMEOUT_S} s"), now);
     let mut checks = vec![written.clone(), not_started];

@@ -38,7 +38,7 @@ pub(super) async fn write_image(run: &mut Run<'_>, image: &str) -> Result<(), Ha
     last_known_good::record(run).await?;
     write(run, &target, image).await?;
     let is_operator_managed = !matches!(target, PatchTarget::StatefulSet(_));
-    let now = run.engine.clock.now();
+    let now = run.clock.now();
     if is_operator_managed {
         return run.save_checks(vec![check(Condition::ImageWritten, true, image, now)]).await;
     }

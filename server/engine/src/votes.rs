@@ -209,7 +209,7 @@ pub(super) async fn wait_to_retry(run: &mut Run<'_>, error: ReconfigError) -> Re
 
 fn voting_view_check(config: &EnsembleConfig, run: &Run<'_>) -> Check {
     let voters: Vec<String> = config.voters().iter().map(ToString::to_string).collect();
-    check(Condition::VotingView, true, voters.join(", "), run.engine.clock.now())
+    check(Condition::VotingView, true, voters.join(", "), run.clock.now())
 }
 
 /// Builds a joining member's `server.N` line from that of an existing member. Their hosts differ

@@ -79,7 +79,7 @@ impl Run<'_> {
         loop {
             let snapshot = self.snapshot().await?;
             let mut checks = snapshot.as_ref().map(&mut evaluate).unwrap_or_default();
-            let now = self.engine.clock.now();
+            let now = self.clock.now();
             let all_met = snapshot.is_some() && checks.iter().all(|check| check.met);
             met_since = if all_met { met_since.or_else(|| Some(Instant::now())) } else { None };
             let steady_for = met_since.map_or(0, |since| since.elapsed().as_secs());
@@ -152,8 +152,8 @@ impl Run<'_> {
             return Err(Halt::ShuttingDown);
         }
         self.check_abort().await?;
-        self.engine.state.poll_requests.request(&self.name);
-        let snapshot = Snapshot::take(self.engine, &self.name);
+        self.state.poll_requests.request(&self.name);
+        let snapshot = Snapshot::take(self.state, &self.name, self.clock);
         if let Some(snapshot) = &snapshot
             && !self.plan.uid.is_empty()
             && snapshot.status.uid != self.plan.uid
@@ -279,8 +279,8 @@ impl Run<'_> {
     /// read, and `None` if a later call may succeed.
     async fn read_sync_limit(&self) -> Option<u16> {
         let cluster = self.cluster().ok()?;
-        let status = self.engine.state.statuses.find(&self.name)?.status;
-        let set = self.engine.state.observed(&self.name)?.stateful_set.clone()?;
+        let status = self.state.statuses.find(&self.name)?.status;
+        let set = self.state.observed(&self.name)?.stateful_set.clone()?;
         let object = SettingsObject::for_ensemble(&status, &set)?;
         let values = match cluster.rendered_settings(&self.name.namespace, &object).await {
             Ok(values) => values,

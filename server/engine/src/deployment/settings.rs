@@ -91,7 +91,7 @@ async fn await_values(
                 if settings.is_empty()
                     && is_cached
                     && !snapshot.observed.rolling_out
-                    && run.engine.state.is_listed(&run.name.cluster)
+                    && run.state.is_listed(&run.name.cluster)
                 {
                     return Ok((snapshot, live));
                 }
@@ -116,7 +116,7 @@ async fn record_time(run: &mut Run<'_>) -> Result<(), Halt> {
     let cluster = run.cluster()?;
     let namespace = run.name.namespace.clone();
     let set = stateful_set(run);
-    let now = run.engine.clock.now();
+    let now = run.clock.now();
     run.with_retry(|| cluster.record_settings_deployed(&namespace, &set, now)).await
 }
 

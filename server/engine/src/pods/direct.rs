@@ -69,7 +69,7 @@ pub(crate) async fn verify_new_pod(run: &mut Run<'_>, pod: &str) -> Result<(), H
                 Condition::PodAsWritten,
                 met,
                 actual.clone(),
-                run.engine.clock.now(),
+                run.clock.now(),
             ));
             run.save_checks(checks).await?;
             return if met {
@@ -128,7 +128,7 @@ impl Run<'_> {
     /// read.
     fn may_get_node(&self) -> bool {
         let nodes =
-            self.engine.clusters.find(&self.name.cluster).and_then(|cluster| cluster.nodes());
+            self.clusters.find(&self.name.cluster).and_then(|cluster| cluster.nodes());
         nodes.is_none_or(|nodes| NodeFit::evaluate(&nodes, &PodRequirements::default()).may_grow)
     }
 }

@@ -15,7 +15,7 @@ use crate::{
 impl Run<'_> {
     pub(super) async fn run_step(&mut self) -> Result<(), Halt> {
         restart::put_leader_last(self);
-        let now = self.engine.clock.now();
+        let now = self.clock.now();
         let record = &mut self.progress.steps[self.step_index];
         record.state = StepState::Running;
         record.started_at.get_or_insert(now);
@@ -113,7 +113,7 @@ impl Run<'_> {
             Step::AwaitRestart { pods, .. } => trigger::await_restart(self, &pods).await,
             Step::AwaitRollout { version, .. } => rollout::await_rollout(self, &version).await,
         }?;
-        let now = self.engine.clock.now();
+        let now = self.clock.now();
         let record = &mut self.progress.steps[self.step_index];
         record.state = StepState::Done;
         record.ended_at = Some(now);

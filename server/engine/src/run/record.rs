@@ -14,17 +14,30 @@ use tokio::time::sleep;
 use tracing::warn;
 
 use super::{RETRY_DELAY, Run};
-use crate::halt::Halt;
+use crate::{Engine, halt::Halt};
+
+/// What it takes to write under the operation's lease. Steps reach it only through [`Run::save`].
+pub(super) struct Recorder<'a> {
+    engine: &'a Engine,
+    holder: &'a str,
+    leader_stats: LeaderStats,
+}
+
+impl<'a> Recorder<'a> {
+    pub(super) fn new(engine: &'a Engine, holder: &'a str, operation: &Operation) -> Self {
+        Self { engine, holder, leader_stats: LeaderStats::resume(operation, engine.clock.now()) }
+    }
+}
 
 impl Run<'_> {
     /// Saves the progress and returns any pending control request. Waits while Postgres is
     /// unavailable, because nothing may be done without a record.
     pub async fn save(&mut self) -> Result<Option<ControlRequest>, Halt> {
-        self.leader_stats.update(&self.engine.state, self.engine.clock, &mut self.progress);
+        self.recorder.leader_stats.update(self.state, self.clock, &mut self.progress);
         loop {
-            match self.engine.store.save_progress(&self.id, self.holder, &self.progress).await {
+            match self.store.save_progress(&self.id, self.recorder.holder, &self.progress).await {
                 Ok(Lease::Held { control_request: request }) => {
-                    self.engine.notify_operations_changed();
+                    self.recorder.engine.notify_operations_changed();
                     return Ok(request);
                 }
                 Ok(Lease::Lost) => return Err(Halt::LeaseLost),
@@ -47,7 +60,7 @@ impl Run<'_> {
     /// Retries until the outcome is recorded or the lease is lost. In the latter case, the next
     /// engine finds every step as it is.
     pub(super) async fn record_outcome(&mut self, halt: Halt) -> Halt {
-        let now = self.engine.clock.now();
+        let now = self.clock.now();
         if let Some(record) = self.progress.steps.get_mut(self.step_index) {
             match &halt {
                 Halt::Failed(_) => {
@@ -91,41 +104,42 @@ impl Run<'_> {
             Halt::Aborted => OperationState::Aborted,
             Halt::Paused | Halt::Blocked(_) | Halt::ShuttingDown | Halt::LeaseLost => return,
         };
-        self.engine.metrics.record_operation_end(self.plan.intent.action(), state);
+        self.recorder.engine.metrics.record_operation_end(self.plan.intent.action(), state);
     }
 
     async fn write_outcome(&self, halt: &Halt) -> menagerie_store::Result<Lease> {
-        let store = &self.engine.store;
-        let now = self.engine.clock.now();
+        let store = self.store;
+        let holder = self.recorder.holder;
+        let now = self.clock.now();
         let outcome = match halt {
             Halt::LeaseLost => return Ok(Lease::Lost),
             Halt::ShuttingDown => {
                 // One attempt is enough, because a lease that isn't released expires.
                 store
-                    .save_progress(&self.id, self.holder, &self.progress)
+                    .save_progress(&self.id, holder, &self.progress)
                     .await
                     .ok_or_warn("could not save the progress before shutting down");
                 store
-                    .release_lease(&self.id, self.holder)
+                    .release_lease(&self.id, holder)
                     .await
                     .ok_or_warn("could not release the lease before shutting down");
                 return Ok(Lease::Held { control_request: None });
             }
-            Halt::Paused => return store.pause_operation(&self.id, self.holder, None).await,
+            Halt::Paused => return store.pause_operation(&self.id, holder, None).await,
             Halt::Blocked(failure) => {
-                return store.pause_operation(&self.id, self.holder, Some(failure)).await;
+                return store.pause_operation(&self.id, holder, Some(failure)).await;
             }
             Halt::Succeeded => OperationOutcome::Succeeded,
             Halt::Aborted => OperationOutcome::Aborted,
             Halt::Failed(failure) => OperationOutcome::Failed(failure.clone()),
         };
-        store.finish(&self.id, self.holder, &outcome, &self.progress, now).await
+        store.finish(&self.id, holder, &outcome, &self.progress, now).await
     }
 }
 
 /// The longest leaderless period and the number of elections during an operation. Combines the
 /// measurements of previous engines with those that the probes have made since this engine started.
-pub(super) struct LeaderStats {
+struct LeaderStats {
     name: EnsembleName,
     since: Timestamp,
     longest_before_ms: Option<u64>,
@@ -134,7 +148,7 @@ pub(super) struct LeaderStats {
 
 impl LeaderStats {
     /// Continues from the operation's stored measurements.
-    pub(super) fn resume(operation: &Operation, since: Timestamp) -> Self {
+    fn resume(operation: &Operation, since: Timestamp) -> Self {
         Self {
             name: operation.row.ensemble.clone(),
             since,

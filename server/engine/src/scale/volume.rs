@@ -47,7 +47,7 @@ pub(crate) async fn delete_volume(run: &mut Run<'_>, claim: &str) -> Result<(), 
                 continue;
             }
         };
-        let now = run.engine.clock.now();
+        let now = run.clock.now();
         run.save_checks(vec![check(Condition::VolumeGone, uid.is_none(), claim, now)]).await?;
         let Some(uid) = uid else { return Ok(()) };
         if !is_redundant {
