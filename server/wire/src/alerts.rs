@@ -171,7 +171,8 @@ pub struct AlertRule {
     pub severity: Severity,
     /// The unit of `limit` and `value`: `count`, `percent`, `milliseconds`, `seconds` or `days`.
     /// Rules in `days` fire below the limit.
-    pub unit: Option<&'static str>,
+    #[schema(value_type = Option<String>)]
+    pub unit: Option<Unit>,
     pub limit: Option<u32>,
     /// How long the condition must hold before the alert fires.
     pub seconds: u32,
@@ -184,17 +185,10 @@ pub struct AlertRule {
 
 impl From<RuleRow> for AlertRule {
     fn from(RuleRow { rule, effective, value, .. }: RuleRow) -> Self {
-        let unit = rule.gauge().map(|gauge| match gauge.unit() {
-            Unit::Count => "count",
-            Unit::Percent => "percent",
-            Unit::Milliseconds => "milliseconds",
-            Unit::Seconds => "seconds",
-            Unit::Days => "days",
-        });
         Self {
             rule,
             severity: rule.severity(),
-            unit,
+            unit: rule.gauge().map(|gauge| gauge.unit()),
             limit: effective.limit,
             seconds: effective.for_s,
             off: effective.is_off,

@@ -35,7 +35,8 @@ pub struct Cluster {
     pub silent_since: Option<Time>,
     /// Why Menagerie has no access: `credentials_refused`, `file_unreadable`, `access_unusable` or
     /// `sign_in_program`; null if no cause is known.
-    pub no_access: Option<&'static str>,
+    #[schema(value_type = Option<String>)]
+    pub no_access: Option<NoAccessCause>,
     /// The number of ensembles visible to the caller.
     pub ensembles: u32,
 }
@@ -43,13 +44,34 @@ pub struct Cluster {
 impl From<ClusterState> for Cluster {
     fn from(state: ClusterState) -> Self {
         let silent_since = state.unreachable_since.map(Time::from);
-        let no_access = state.no_access.as_ref().map(NoAccess::key);
+        let no_access = state.no_access.as_ref().map(NoAccessCause::from);
         Self {
             name: state.name,
             ready: state.ready,
             silent_since,
             no_access,
             ensembles: state.ensembles,
+        }
+    }
+}
+
+/// Why Menagerie has no access to a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum NoAccessCause {
+    CredentialsRefused,
+    FileUnreadable,
+    AccessUnusable,
+    SignInProgram,
+}
+
+impl From<&NoAccess> for NoAccessCause {
+    fn from(no_access: &NoAccess) -> Self {
+        match no_access {
+            NoAccess::Refused => Self::CredentialsRefused,
+            NoAccess::File(_) => Self::FileUnreadable,
+            NoAccess::Unusable(_) => Self::AccessUnusable,
+            NoAccess::ExecPlugin { .. } => Self::SignInProgram,
         }
     }
 }

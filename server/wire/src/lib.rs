@@ -7,7 +7,8 @@
 //! Field names are camelCase. In a response, a time is a [`Time`], and a closed set is an enum: the
 //! model's, unless that carries data. The OpenAPI document describes both as strings, because a
 //! generated client would break on a value that a later release adds. Requests keep their text, so
-//! that the service can name the field that is wrong.
+//! that the service can name the field that is wrong. So do the kinds of problems, findings and
+//! causes: most releases add some, and the command must report those of any server.
 
 mod access;
 mod actions;
@@ -41,7 +42,7 @@ pub use access::user::{
 pub use access::{Binding, Me, NewToken, Secret, Token};
 pub use actions::create::NewEnsemble;
 pub use actions::plan::{
-    GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision, PolicyTiming,
+    GuardResult, LastRun, ObjectDiff, Plan, PlanStep, PolicyDecision, PolicyRule, PolicyTiming,
 };
 pub use actions::pod_template::{PodField, PodTemplate};
 pub use actions::security::{ChangeSecurity, Password, Security};
@@ -66,7 +67,7 @@ pub use backups::schedule::{BackupSchedule, BackupScheduleStatus};
 pub use backups::stored::{DeleteEarlierBackups, EarlierBackups, NewStoreScan, StoreScan};
 pub use backups::{Backup, JobState, NewRestore, Restore};
 pub use clusters::connection::{ClusterConnection, ConfigSource, SaveClusterConnection};
-pub use clusters::{Cluster, Offer, OfferedCluster};
+pub use clusters::{Cluster, NoAccessCause, Offer, OfferedCluster};
 pub use date_time::Time;
 pub use ensemble::client::{Client, SessionClient};
 pub use ensemble::client_load::{ClientFigures, ClientLoad};
@@ -86,7 +87,7 @@ pub use opensaola::{
     Package, PackageChange, PackageChangeKind, PackageCheck, PackageError, PackageUpdate,
     PackageUser, PackageWrite, PlatformAction, PlatformOperator, ReplacedPackage,
 };
-pub use operations::{Evidence, Operation, OperationRow, Step};
+pub use operations::{Evidence, FailureKind, Operation, OperationRow, Step};
 pub use page::Page;
 pub use problem::Problem;
 pub use requests::direct_change::{DirectChange, DirectPreview, RequestedWrite};

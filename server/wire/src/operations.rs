@@ -2,7 +2,7 @@
 
 use menagerie_model::{
     actions::ActionKind,
-    operations::{Check, Condition, ControlRequest, OperationState, StepRecord, StepState},
+    operations::{Check, Condition, ControlRequest, FailureReason, OperationState, StepRecord, StepState},
 };
 use menagerie_view::operations::OperationPage;
 use serde::{Deserialize, Serialize};
@@ -142,7 +142,8 @@ pub struct Operation {
     /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`,
     /// `timed_out`, `guard_failed`, `ensemble_gone`, `deletion_hangs`, `image_not_pulled`,
     /// `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle` or `trigger_unheard`.
-    pub trouble: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub trouble: Option<FailureKind>,
     /// A human-readable explanation of `trouble`.
     pub why: Option<String>,
     #[schema(value_type = Option<String>, format = DateTime)]
@@ -164,11 +165,52 @@ impl From<OperationPage> for Operation {
             request_id: operation.request_id,
             plan: operation.plan.into(),
             wish: operation.control_request,
-            trouble: operation.failure.as_ref().map(<&str>::from).map(String::from),
+            trouble: operation.failure.as_ref().map(FailureKind::from),
             why: operation.failure.as_ref().map(messages().operation.failure),
             started_at: operation.started_at.map(Time::from),
             longest_leaderless_ms: operation.longest_leaderless_ms,
             elections: operation.elections,
+        }
+    }
+}
+
+/// Why an operation failed or stalled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FailureKind {
+    KubernetesRefused,
+    Conflict,
+    ReconfigRefused,
+    TimedOut,
+    GuardFailed,
+    DataLost,
+    EnsembleGone,
+    OwnerIdle,
+    DeletionHangs,
+    TriggerUnheard,
+    PodNotPlaced,
+    PodNotAsWritten,
+    ImageNotPulled,
+    RestoreFailed,
+}
+
+impl From<&FailureReason> for FailureKind {
+    fn from(reason: &FailureReason) -> Self {
+        match reason {
+            FailureReason::KubernetesRefused { .. } => Self::KubernetesRefused,
+            FailureReason::Conflict { .. } => Self::Conflict,
+            FailureReason::ReconfigRefused { .. } => Self::ReconfigRefused,
+            FailureReason::TimedOut { .. } => Self::TimedOut,
+            FailureReason::GuardFailed { .. } => Self::GuardFailed,
+            FailureReason::DataLost { .. } => Self::DataLost,
+            FailureReason::EnsembleGone => Self::EnsembleGone,
+            FailureReason::OwnerIdle { .. } => Self::OwnerIdle,
+            FailureReason::DeletionHangs { .. } => Self::DeletionHangs,
+            FailureReason::TriggerIgnored { .. } => Self::TriggerUnheard,
+            FailureReason::PodUnschedulable { .. } => Self::PodNotPlaced,
+            FailureReason::PodNotAsWritten { .. } => Self::PodNotAsWritten,
+            FailureReason::ImageNotPulled { .. } => Self::ImageNotPulled,
+            FailureReason::RestoreFailed { .. } => Self::RestoreFailed,
         }
     }
 }

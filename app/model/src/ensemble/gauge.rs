@@ -1,6 +1,7 @@
 //! The member metrics that users alert on. This is their single source for alerts, forecasts and
 //! `/metrics`.
 
+use serde::Serialize;
 use strum::EnumIter;
 
 use crate::{Member, MemberState, Timestamp, ensemble::heap, timestamp::DAY};
@@ -35,7 +36,8 @@ pub enum Gauge {
 }
 
 /// The unit in which a gauge is displayed and entered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Unit {
     Count,
     Percent,

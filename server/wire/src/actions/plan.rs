@@ -3,7 +3,7 @@
 use menagerie_model::{
     actions::{ActionKind, intent::Intent},
     plan::{self, DiffLine, Guard, GuardOutcome, PlanVerdict, PlannedStep, Write},
-    self_service::policy::{self, CheckResult, Timing},
+    self_service::policy::{self, CheckResult, PolicyFact, Timing},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -220,7 +220,8 @@ pub struct PolicyCheck {
     /// `action`, `restarts_members`, `preset`, `custom_size`, `version`, `pod_entries`, `ceiling`,
     /// `hides_usage`, `window` or `freeze`. It is `unreadable` or `unavailable` if the policy
     /// couldn't be loaded.
-    pub rule: String,
+    #[schema(value_type = String)]
+    pub rule: PolicyRule,
     /// `refuses`, `needs_approval`, `waits` or `passes`.
     #[schema(value_type = String)]
     pub result: CheckResult,
@@ -233,11 +234,50 @@ impl From<policy::PolicyCheck> for PolicyCheck {
     fn from(check: policy::PolicyCheck) -> Self {
         Self {
             scope: check.scope.to_string(),
-            rule: check.fact.into_str().into(),
+            rule: PolicyRule::from(&check.fact),
             result: check.result,
             fact: (messages().policy.check)(&check),
             note: (messages().policy.check_note)(&check).unwrap_or_default(),
             contact: check.contact,
+        }
+    }
+}
+
+/// The rule of a policy that was checked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PolicyRule {
+    Action,
+    RestartsMembers,
+    Preset,
+    CustomSize,
+    Version,
+    PodEntries,
+    NotGranted,
+    Ceiling,
+    HidesUsage,
+    Window,
+    Freeze,
+    Unreadable,
+    Unavailable,
+}
+
+impl From<&PolicyFact> for PolicyRule {
+    fn from(fact: &PolicyFact) -> Self {
+        match fact {
+            PolicyFact::Action { .. } => Self::Action,
+            PolicyFact::RestartsMembers => Self::RestartsMembers,
+            PolicyFact::Preset { .. } => Self::Preset,
+            PolicyFact::CustomSize { .. } => Self::CustomSize,
+            PolicyFact::Version { .. } => Self::Version,
+            PolicyFact::PodEntries { .. } => Self::PodEntries,
+            PolicyFact::NotGranted { .. } => Self::NotGranted,
+            PolicyFact::Ceiling(_) => Self::Ceiling,
+            PolicyFact::HidesUsage => Self::HidesUsage,
+            PolicyFact::Window { .. } => Self::Window,
+            PolicyFact::Freeze { .. } => Self::Freeze,
+            PolicyFact::Unreadable => Self::Unreadable,
+            PolicyFact::Unavailable => Self::Unavailable,
         }
     }
 }

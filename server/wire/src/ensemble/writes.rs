@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use menagerie_model::{
     IntoEnumIterator,
-    ensemble::writes::{self as model, WriteKind},
+    ensemble::writes::{self as model, GapCause, WriteKind},
 };
 use menagerie_view::ensemble::writes::{self as view, WriteSource, WritesPage};
 use serde::{Deserialize, Serialize};
@@ -124,7 +124,8 @@ pub struct LogGap {
     #[schema(value_type = String, format = DateTime)]
     pub to: Time,
     /// `no_log`, `no_permission`, `no_member` or `unreadable`.
-    pub cause: String,
+    #[schema(value_type = String)]
+    pub cause: GapCause,
     pub advice: String,
 }
 
@@ -186,7 +187,7 @@ impl From<model::LogGap> for LogGap {
         Self {
             from: gap.from.into(),
             to: gap.to.into(),
-            cause: <&str>::from(gap.cause).to_owned(),
+            cause: gap.cause,
             advice,
         }
     }

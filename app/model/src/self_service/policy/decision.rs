@@ -1,7 +1,6 @@
 //! The decision of the policies about a change.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
 
 use super::{PolicyAction, Rule, Window};
 use crate::{
@@ -106,9 +105,8 @@ impl From<Rule> for CheckResult {
 }
 
 /// The values that a check compared.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum PolicyFact {
     /// The rule for an action.
     Action { action: PolicyAction },
