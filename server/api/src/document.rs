@@ -6,6 +6,7 @@
 //! - Every response matches the document.
 //! - Every schema has a valid example, and so does every kind of problem that a client can receive.
 
+mod applicable_errors;
 mod error_responses;
 mod schemas;
 
@@ -31,7 +32,7 @@ use utoipa::{
 };
 use utoipa_swagger_ui::{Config, SwaggerUi};
 
-use self::error_responses::{ErrorResponse, applies_to, header};
+use self::{applicable_errors::applies_to, error_responses::{ErrorResponse, header}};
 
 /// Builds the document's title, security scheme and shared responses. The handlers add the paths.
 pub(super) fn build_base() -> OpenApi {

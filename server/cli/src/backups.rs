@@ -3,30 +3,26 @@
 mod decrypt;
 mod rehearsals;
 mod stored;
+mod table;
 mod unpack;
 mod upload;
 
 use std::time::Duration;
 
 use clap::Subcommand;
-use menagerie_model::znodes::escape_invisible;
-use menagerie_wire::{
-    BackupMode, ChangeSeries, ExactBackup, JobState, PastComparison, PastVersion, PastZnode,
-    RestoreRange,
-};
+use menagerie_wire::{BackupMode, ExactBackup, JobState};
 use serde_json::json;
 
+use self::table::{backups, comparison, describe_mode, history, ranges};
 use crate::{
     Failure, Output,
     client::{ApiClient, Reply},
     progress,
     run::{ensemble_path, fetch_all, print, print_lines, show, show_list},
-    table::{client_name, or_dash, table, yes_no},
-    words, zone,
+    zone,
 };
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-const MAX_CELL_CHARS: usize = 40;
 
 /// Turn on backups, and list, make, read and unpack exact ones.
 #[derive(Subcommand, Debug)]
@@ -266,152 +262,3 @@ async fn await_backup(
         .map_or(Ok(()), |error| Err(Failure::Failed(format!("the backup failed: {error}"))))
 }
 
-fn describe_mode(mode: &BackupMode) -> String {
-    let explanation = mode.status.as_ref().map_or("", |status| &status.explanation);
-    format!("mode: {}\n{explanation}", mode.mode)
-}
-
-fn backups(items: &[ExactBackup]) -> String {
-    let mut table = table(&[
-        "AT",
-        "STATE",
-        "CAUSE",
-        "ZXID",
-        "ZNODES",
-        "BYTES",
-        "ENCRYPTED",
-        "DIGEST MATCHES",
-        "OWNERSHIP",
-        "ERROR",
-    ]);
-    for item in items {
-        table.add_row([
-            item.at.to_string(),
-            words::job_state(item.state),
-            item.cause.into_str().to_owned(),
-            or_dash(item.zxid.as_ref()),
-            item.znodes.to_string(),
-            item.bytes.to_string(),
-            yes_no(item.encrypted),
-            or_dash(item.matches_digest.map(yes_no)),
-            item.ownership.into_str().to_owned(),
-            or_dash(item.error.as_deref().map(escape_invisible)),
-        ]);
-    }
-    table.trim_fmt()
-}
-
-fn ranges(items: &[RestoreRange]) -> String {
-    let mut table = table(&["FROM", "UNTIL", "OPEN", "LAST ZXID", "ERROR"]);
-    for item in items {
-        table.add_row([
-            item.from.to_string(),
-            item.until.to_string(),
-            yes_no(item.open),
-            item.last_zxid.clone(),
-            or_dash(item.error.as_deref().map(escape_invisible)),
-        ]);
-    }
-    table.trim_fmt()
-}
-
-fn comparison(
-    PastComparison { same, changed, deleted, created, denied, differences }: &PastComparison,
-) -> String {
-    let counts = format!(
-        "{changed} changed, {deleted} deleted, {created} created, {same} the same, {denied} hidden \
-         by ACLs"
-    );
-    if differences.is_empty() {
-        return counts;
-    }
-    let mut table = table(&["PATH", "BYTES THEN", "BYTES NOW"]);
-    for difference in differences {
-        table.add_row([
-            escape_invisible(&difference.path),
-            or_dash(difference.then),
-            or_dash(difference.now),
-        ]);
-    }
-    let is_cut = (differences.len() as u64) < changed + deleted + created;
-    format!(
-        "{}\n{counts}{}",
-        table.trim_fmt(),
-        if is_cut { "\nonly the first are listed: name a smaller subtree" } else { "" }
-    )
-}
-
-fn history(znode: &PastZnode) -> String {
-    let mut writes = table(&["AT", "ZXID", "SESSION", "BEFORE", "AFTER", "ACL", "CLIENT"]);
-    for write in &znode.writes {
-        let acl = write.after.as_ref().map(|after| escape_invisible(&after.acl.join(" ")));
-        let before = describe(write.before.as_ref());
-        writes.add_row([
-            write.at.to_string(),
-            write.zxid.clone(),
-            or_dash(write.session.as_ref()),
-            before,
-            describe(write.after.as_ref()),
-            or_dash(acl),
-            write.session.as_ref().map_or_else(
-                || "ZooKeeper".to_owned(),
-                |session| client_name(znode.clients.get(session)),
-            ),
-        ]);
-    }
-    let earlier = znode
-        .earlier
-        .as_ref()
-        .map(|at| format!("\nfor earlier writes: --at {at}"))
-        .unwrap_or_default();
-    let state = format!(
-        "{} at {}: {}, {} children",
-        escape_invisible(&znode.path),
-        znode.at,
-        describe(znode.version.as_ref()),
-        znode.child_count
-    );
-    let mut lines = vec![format!(
-        "{state}\nwrites since {}:\n{}{earlier}",
-        znode.writes_since,
-        writes.trim_fmt()
-    )];
-    lines.extend(
-        (!znode.series.is_empty()).then(|| format!("changes to this subtree:\n{}", series(znode))),
-    );
-    lines.extend(znode.next_segment_seconds.map(|wait_s| {
-        format!("later writes aren't shipped yet: the next segment is due in {wait_s} s")
-    }));
-    lines.join("\n")
-}
-
-fn series(znode: &PastZnode) -> String {
-    let mut table =
-        table(&["FROM", "UNTIL", "SESSION", "CHANGES", "DELETES", "TO LEAVE THEM OUT", "CLIENT"]);
-    for ChangeSeries { session, before, began_at, ended_at, changes, deletes } in &znode.series {
-        let client = client_name(znode.clients.get(session));
-        table.add_row([
-            &began_at.to_string(),
-            &ended_at.to_string(),
-            session,
-            &changes.to_string(),
-            &deletes.to_string(),
-            &format!("restore --to {before}"),
-            &client,
-        ]);
-    }
-    table.trim_fmt()
-}
-
-fn describe(version: Option<&PastVersion>) -> String {
-    match version {
-        None => "(absent)".into(),
-        Some(PastVersion { hidden: true, .. }) => "(hidden)".into(),
-        Some(PastVersion { text: Some(text), .. }) => {
-            let start: String = text.chars().take(MAX_CELL_CHARS).collect();
-            format!("{start:?}{}", if start.len() < text.len() { "…" } else { "" })
-        }
-        Some(PastVersion { bytes: Some(bytes), .. }) => format!("({bytes} bytes)"),
-        Some(_) => "(null)".into(),
-    }
-}

@@ -2,6 +2,7 @@
 
 pub(crate) mod exact;
 pub(crate) mod mode;
+pub(crate) mod past;
 pub(crate) mod rehearsal;
 pub(crate) mod schedule;
 pub(crate) mod stored;
