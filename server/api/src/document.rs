@@ -32,7 +32,10 @@ use utoipa::{
 };
 use utoipa_swagger_ui::{Config, SwaggerUi};
 
-use self::{applicable_errors::applies_to, error_responses::{ErrorResponse, header}};
+use self::{
+    applicable_errors::applies_to,
+    error_responses::{ErrorResponse, header},
+};
 
 /// Builds the document's title, security scheme and shared responses. The handlers add the paths.
 pub(super) fn build_base() -> OpenApi {

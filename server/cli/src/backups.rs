@@ -261,4 +261,3 @@ async fn await_backup(
         .error
         .map_or(Ok(()), |error| Err(Failure::Failed(format!("the backup failed: {error}"))))
 }
-

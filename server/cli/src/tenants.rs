@@ -5,7 +5,13 @@ mod table;
 
 use clap::{Args, Subcommand};
 
-pub(crate) use self::{run::{ensure_allowed, ensure_done, fetch_sharing, fetch_tenant, full_name, needs_logins, new_tenant, refill}, table::describe_change};
+pub(crate) use self::{
+    run::{
+        ensure_allowed, ensure_done, fetch_sharing, fetch_tenant, full_name, needs_logins,
+        new_tenant, refill,
+    },
+    table::describe_change,
+};
 use crate::{Confirm, requests::Schedule};
 
 /// Share an ensemble, and create and change tenants. Other commands take a tenant as
@@ -148,4 +154,3 @@ pub struct Share {
     #[command(flatten)]
     confirm: Confirm,
 }
-

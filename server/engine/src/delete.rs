@@ -75,13 +75,8 @@ pub(super) async fn remove_finalizer(
             error => run.wait_to_retry(error).await?,
         }
     }
-    run.save_checks(vec![check(
-        Condition::FinalizerRemoved,
-        true,
-        finalizer,
-        run.clock.now(),
-    )])
-    .await
+    run.save_checks(vec![check(Condition::FinalizerRemoved, true, finalizer, run.clock.now())])
+        .await
 }
 
 /// Fails if one of the deleted StatefulSets has been recreated, because the claim then belongs to
@@ -155,10 +150,7 @@ fn timeout_error(run: &Run<'_>, object: &ObjectRef, remaining: Option<Vec<String
         remaining => {
             let condition =
                 if remaining.is_some() { Condition::ObjectGone } else { Condition::PodsGone };
-            Halt::Failed(FailureReason::TimedOut {
-                condition,
-                after_s: run.config.step_timeout_s,
-            })
+            Halt::Failed(FailureReason::TimedOut { condition, after_s: run.config.step_timeout_s })
         }
     }
 }

@@ -99,13 +99,8 @@ pub(super) async fn await_passing_snapshot(
             None => String::new(),
         };
         let passes = blocker.is_none() && is_fresh && silent_pods.is_empty();
-        run.save_checks(vec![check(
-            Condition::GuardsPass,
-            passes,
-            evidence,
-            run.clock.now(),
-        )])
-        .await?;
+        run.save_checks(vec![check(Condition::GuardsPass, passes, evidence, run.clock.now())])
+            .await?;
         match (snapshot, &blocker) {
             (Some(snapshot), _) if passes && snapshot_at.elapsed() < MAX_SNAPSHOT_AGE => {
                 return Ok(snapshot);

@@ -120,8 +120,7 @@ async fn await_operator(run: &mut Run<'_>) -> Result<(), Halt> {
         .any(|guard| matches!(guard.fact, GuardFact::VoterRestartsFirst { .. }));
     let members = run.plan.now.voters.len() as u32;
     run.renew_deadline();
-    run.deadline +=
-        Duration::from_secs(run.config.step_timeout_s.into()) * members;
+    run.deadline += Duration::from_secs(run.config.step_timeout_s.into()) * members;
     run.wait_until(platform::OPERATOR_S, |snapshot| {
         let is_passed_on = snapshot.status.chain.iter().all(|layer| !layer.behind);
         let is_settled = has_down_voter || !snapshot.observed.rolling_out;

@@ -208,8 +208,7 @@ async fn await_stand_in(run: &Run<'_>, is_expected: bool) -> Result<(), Halt> {
 }
 
 async fn report(run: &mut Run<'_>, is_done: bool, evidence: String) -> Result<(), Halt> {
-    run.save_checks(vec![check(Condition::PodsAdopted, is_done, evidence, run.clock.now())])
-        .await
+    run.save_checks(vec![check(Condition::PodsAdopted, is_done, evidence, run.clock.now())]).await
 }
 
 async fn save(run: &Run<'_>, record: &Recreation) -> Result<(), Halt> {

@@ -109,9 +109,7 @@ impl<'a> Run<'a> {
     /// Returns the ensemble's Kubernetes cluster. If the cluster is no longer configured, the
     /// ensemble counts as gone.
     pub fn cluster(&self) -> Result<Arc<Cluster>, Halt> {
-        self.clusters
-            .find(&self.name.cluster)
-            .ok_or(Halt::Failed(FailureReason::EnsembleGone))
+        self.clusters.find(&self.name.cluster).ok_or(Halt::Failed(FailureReason::EnsembleGone))
     }
 
     /// Returns the failure for a StatefulSet that was changed during the operation.
@@ -127,8 +125,7 @@ impl<'a> Run<'a> {
 
     /// Restarts the timeout, for a step or for the next member within it.
     pub fn renew_deadline(&mut self) {
-        self.deadline = Instant::now()
-            + Duration::from_secs(u64::from(self.config.step_timeout_s));
+        self.deadline = Instant::now() + Duration::from_secs(u64::from(self.config.step_timeout_s));
     }
 
     /// Fails the step if its deadline has passed.

@@ -149,8 +149,7 @@ pub(super) async fn verify_member(run: &mut Run<'_>, pod: &str) -> Result<(), Ha
             .filter(|result| result.1 == is_met)
             .map(|(expectation, _)| expectation)
             .collect();
-        let verified =
-            check(Condition::AccessVerified, is_met, listed.join(", "), run.clock.now());
+        let verified = check(Condition::AccessVerified, is_met, listed.join(", "), run.clock.now());
         run.save_checks([earlier_checks.clone(), vec![verified]].concat()).await?;
         if is_met {
             return Ok(());

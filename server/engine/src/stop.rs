@@ -25,8 +25,7 @@ use super::{
 pub(super) async fn stop_all(run: &mut Run<'_>, members: u16) -> Result<(), Halt> {
     last_known_good::record(run).await?;
     data_loss::record_watermark(run, None).await?;
-    let command =
-        StopCommand::Stop { members, at: run.clock.now(), by: run.requested_by.clone() };
+    let command = StopCommand::Stop { members, at: run.clock.now(), by: run.requested_by.clone() };
     // Members beyond the planned number wouldn't be started again. Fewer means that some were
     // removed outside Menagerie.
     write(

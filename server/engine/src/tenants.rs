@@ -30,13 +30,8 @@ pub(super) async fn save(
     let names: Vec<String> = unsaved.iter().map(ToString::to_string).collect();
     let evidence =
         if names.is_empty() { String::new() } else { format!("without {}", names.join(", ")) };
-    run.save_checks(vec![check(
-        Condition::DataSaved,
-        names.is_empty(),
-        evidence,
-        run.clock.now(),
-    )])
-    .await
+    run.save_checks(vec![check(Condition::DataSaved, names.is_empty(), evidence, run.clock.now())])
+        .await
 }
 
 pub(super) async fn close_root(run: &mut Run<'_>) -> Result<(), Halt> {

@@ -12,9 +12,7 @@ pub(crate) mod writes;
 use menagerie_model::{
     EnsembleName, Timestamp,
     actions::{ActionKind, remedy},
-    ensemble::{
-        driver::DriverKind, health::Health, maintenance::Maintenance,
-    },
+    ensemble::{driver::DriverKind, health::Health, maintenance::Maintenance},
 };
 use menagerie_routes::Runbook;
 use menagerie_view::{
@@ -323,4 +321,3 @@ impl From<page::ActionAvailability> for Ability {
         }
     }
 }
-

@@ -56,8 +56,10 @@ pub use alerts::receiver::{AllowedHost, Delivery, Receiver, ReceiverPreview, Rec
 pub use alerts::{Alert, AlertRule, Mute, NewMute, NewThreshold, Threshold};
 pub use audit::{AuditChain, AuditEvent};
 pub use backups::exact::{ExactBackup, Recover, RestoreRange, RestoreTo};
-pub use backups::past::{ChangeSeries, PastComparison, PastDifference, PastVersion, PastWrite, PastZnode};
 pub use backups::mode::{BackupMode, BackupModeStatus};
+pub use backups::past::{
+    ChangeSeries, PastComparison, PastDifference, PastVersion, PastWrite, PastZnode,
+};
 pub use backups::rehearsal::{
     Rehearsal, RehearsalSchedule, RehearsalState, Rehearse, SetRehearsalSchedule,
 };
@@ -73,8 +75,8 @@ pub use ensemble::diagnosis::{Clue, Diagnosis, Remedy, report_text};
 pub use ensemble::log::{LogEntry, Logs};
 pub use ensemble::manifest::Manifest;
 pub use ensemble::member::Member;
-pub use ensemble::writes::{WriteCount, Writes};
 pub use ensemble::objects::{Deployer, KubeEvent, Layer, SpareVolume};
+pub use ensemble::writes::{WriteCount, Writes};
 pub use ensemble::{Ability, Ensemble, EnsembleRow, Finding};
 pub use fleet::finding::{FindingKind, FoundIn};
 pub use fleet::object::{ObjectChange, OtherObject, OtherObjectKind};
@@ -97,8 +99,13 @@ pub use self_service::policy::{
 };
 pub use self_service::team::{EnsembleUsage, ResourceUsage, TeamUsage, UsageState};
 pub use stream::StreamEvent;
-pub use tenants::sharing::{IsolationCheck, IsolationOutcome, SharedEnsemble, Sharing, SharingTerms};
-pub use tenants::{CloseZnodes, DeleteTenant, NewTenant, ResizeTenant, Tenant, TenantChange, TenantQuota, TenantUsage, ZnodesClosed};
+pub use tenants::sharing::{
+    IsolationCheck, IsolationOutcome, SharedEnsemble, Sharing, SharingTerms,
+};
+pub use tenants::{
+    CloseZnodes, DeleteTenant, NewTenant, ResizeTenant, Tenant, TenantChange, TenantQuota,
+    TenantUsage, ZnodesClosed,
+};
 pub use timeline::{EntryKind, Series, SeriesLine, Timeline, TimelineEntry};
 pub use znodes::change::{
     ChildrenCleared, ChildrenToClear, Subtree, ZnodeChangeResult, ZnodeChangeRow,

@@ -2,7 +2,9 @@
 
 use menagerie_model::{
     actions::ActionKind,
-    operations::{Check, Condition, ControlRequest, FailureReason, OperationState, StepRecord, StepState},
+    operations::{
+        Check, Condition, ControlRequest, FailureReason, OperationState, StepRecord, StepState,
+    },
 };
 use menagerie_view::operations::OperationPage;
 use serde::{Deserialize, Serialize};

@@ -10,7 +10,7 @@ use menagerie_view::tenants::{self as view, format_bytes};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{ConnectedClients, PolicyDecision, language::messages};
+use crate::{ConnectedClients, IsolationCheck, PolicyDecision, language::messages};
 
 /// The hard limits of a tenant. Its chroot counts as a znode.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -269,4 +269,3 @@ impl From<view::TenantPlan> for TenantChange {
         }
     }
 }
-

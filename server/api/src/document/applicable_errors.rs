@@ -94,4 +94,3 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
         _ => false,
     }
 }
-

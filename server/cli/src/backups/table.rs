@@ -1,9 +1,14 @@
 //! Formats exact backups, and what is read from them, for the terminal.
 
 use menagerie_model::znodes::escape_invisible;
-use menagerie_wire::{BackupMode, ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange};
+use menagerie_wire::{
+    BackupMode, ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange,
+};
 
-use crate::{table::{client_name, or_dash, table, yes_no}, words};
+use crate::{
+    table::{client_name, or_dash, table, yes_no},
+    words,
+};
 
 const MAX_CELL_CHARS: usize = 40;
 

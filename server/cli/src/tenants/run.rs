@@ -11,7 +11,13 @@ use menagerie_wire::{
 };
 use serde::Serialize;
 
-use super::{Options, Restart, Share, Tenants, table::{describe_change, describe_closing, describe_sharing, describe_tenant, offers_table, tenants_table}};
+use super::{
+    Options, Restart, Share, Tenants,
+    table::{
+        describe_change, describe_closing, describe_sharing, describe_tenant, offers_table,
+        tenants_table,
+    },
+};
 use crate::{
     Confirm, Failure, Output,
     actions::submit::Submitter,

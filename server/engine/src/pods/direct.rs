@@ -65,12 +65,7 @@ pub(crate) async fn verify_new_pod(run: &mut Run<'_>, pod: &str) -> Result<(), H
             let met = changes.iter().all(|change| change.is_met_by_new_pod(&values));
             let actual = format_evidence(&changes, &values);
             let mut checks = run.progress.steps[run.step_index].checks.clone();
-            checks.push(check(
-                Condition::PodAsWritten,
-                met,
-                actual.clone(),
-                run.clock.now(),
-            ));
+            checks.push(check(Condition::PodAsWritten, met, actual.clone(), run.clock.now()));
             run.save_checks(checks).await?;
             return if met {
                 Ok(())
@@ -127,8 +122,7 @@ impl Run<'_> {
     /// Returns whether the cluster has node pools, or may have some because its nodes can't be
     /// read.
     fn may_get_node(&self) -> bool {
-        let nodes =
-            self.clusters.find(&self.name.cluster).and_then(|cluster| cluster.nodes());
+        let nodes = self.clusters.find(&self.name.cluster).and_then(|cluster| cluster.nodes());
         nodes.is_none_or(|nodes| NodeFit::evaluate(&nodes, &PodRequirements::default()).may_grow)
     }
 }

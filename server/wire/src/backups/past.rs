@@ -243,4 +243,3 @@ impl From<view::PastVersion> for PastVersion {
         }
     }
 }
-

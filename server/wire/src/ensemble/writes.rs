@@ -184,11 +184,6 @@ impl From<view::Writer> for Writer {
 impl From<model::LogGap> for LogGap {
     fn from(gap: model::LogGap) -> Self {
         let advice = (crate::language::messages().writes.gap_advice)(&gap).to_owned();
-        Self {
-            from: gap.from.into(),
-            to: gap.to.into(),
-            cause: gap.cause,
-            advice,
-        }
+        Self { from: gap.from.into(), to: gap.to.into(), cause: gap.cause, advice }
     }
 }
