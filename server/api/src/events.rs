@@ -153,7 +153,8 @@ pub(super) async fn watch_operation(
     let id = OperationId(path.id);
     let first = services.operations().get_operation(&cx, &id).await?;
     let last_id = last_event_id(&headers).map(str::to_owned);
-    if !first.operation.row.state.is_open() && last_id.as_ref() == Some(&encode_operation(&first).0)
+    if !first.operation.row.state.is_open()
+        && last_id.as_ref() == Some(&encode_operation(&first).id)
     {
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
@@ -164,7 +165,7 @@ pub(super) async fn watch_operation(
         let mut last_id = last_id;
         loop {
             let has_ended = !page.operation.row.state.is_open();
-            let (hash, data) = encode_operation(&page);
+            let OperationEvent { id: hash, data } = encode_operation(&page);
             if last_id.as_ref() != Some(&hash) {
                 yield Ok::<_, Infallible>(Event::default().event("operation").id(&hash).data(data));
                 last_id = Some(hash);
@@ -196,11 +197,15 @@ fn last_event_id(headers: &HeaderMap) -> Option<&str> {
     headers.get("last-event-id")?.to_str().ok().filter(|id| !id.is_empty())
 }
 
-/// Returns the event ID and JSON for an operation. The ID is a hash of the JSON, so all replicas
-/// agree on it.
-fn encode_operation(page: &OperationPage) -> (String, String) {
+struct OperationEvent {
+    /// A hash of `data`, so that all replicas agree on it.
+    id: String,
+    data: String,
+}
+
+fn encode_operation(page: &OperationPage) -> OperationEvent {
     let data = json!(Operation::from(page.clone())).to_string();
-    (short_hash(&data), data)
+    OperationEvent { id: short_hash(&data), data }
 }
 
 /// Builds an event ID from this replica's start time, the status revision and a hash of the visible

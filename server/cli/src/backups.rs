@@ -256,8 +256,8 @@ async fn await_backup(
         backup = current.ok_or_else(|| Failure::Failed("the backup is no longer listed".into()))?;
     }
     show(output, &backup, |backup| backups(std::slice::from_ref(backup)))?;
-    backup
-        .body
-        .error
-        .map_or(Ok(()), |error| Err(Failure::Failed(format!("the backup failed: {error}"))))
+    match backup.body.error {
+        Some(error) => Err(Failure::Failed(format!("the backup failed: {error}"))),
+        None => Ok(()),
+    }
 }

@@ -106,10 +106,10 @@ fn highest_watermark(steps: &[StepRecord]) -> Option<DataWatermark> {
 /// Checks that the restarted member has reached the watermark.
 pub(super) fn data_preserved(snapshot: &Snapshot, member: &Member, before: DataWatermark) -> Check {
     let current = serving_srvr(member);
-    let evidence = current.map_or_else(
-        || "–".to_owned(),
-        |current| format!("{}, before {}", current.zxid, before.zxid),
-    );
+    let evidence = match current {
+        Some(current) => format!("{}, before {}", current.zxid, before.zxid),
+        None => "–".to_owned(),
+    };
     check(
         Condition::DataRetained,
         current.is_some_and(|current| current.zxid >= before.zxid),

@@ -188,7 +188,7 @@ fn first_blocker(run: &Run<'_>, snapshot: &Snapshot, target: Option<MyId>) -> Op
     let is_target_down = member.is_some_and(|member| !member.state.is_serving());
     let Quorum { voters, serving } = snapshot.status.quorum;
     let synced = is_target_down || conditions::synced(snapshot).met;
-    (!synced).then_some(GuardFact::AllVotersServe { serving, voters })
+    if synced { None } else { Some(GuardFact::AllVotersServe { serving, voters }) }
 }
 
 fn format_evidence(snapshot: &Snapshot, silent_pods: &[&str]) -> String {

@@ -89,8 +89,8 @@ async fn write_password(run: &mut Run<'_>, restores: bool) -> Result<(), Halt> {
         let result = match rotation.map(|rotation| rotation.into_target(restores)) {
             Some(password) if login.has_password(&password) => return Ok(()),
             Some(password) => {
-                guard::await_pass(run, if is_new { Target::NoMember } else { Target::First })
-                    .await?;
+                let target = if is_new { Target::NoMember } else { Target::First };
+                guard::await_pass(run, target).await?;
                 // The status of the `Middleware` may have changed during that wait.
                 let latest = fetch_login(run).await?;
                 if !latest.has_password(&login.password) {

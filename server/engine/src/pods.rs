@@ -130,13 +130,15 @@ fn all_applied(changes: &[PodChange], values: &PodValues) -> bool {
     changes.iter().all(|change| change.is_applied(values))
 }
 
+fn format_field(change: &PodChange, values: &PodValues) -> String {
+    let value = match values.get(&change.key) {
+        Some(value) => value.replace('\n', " "),
+        None => "–".to_owned(),
+    };
+    format!("{}: {value}", change.key.into_str())
+}
+
 /// Formats the current values of the changed fields on one line.
 fn format_evidence(changes: &[PodChange], values: &PodValues) -> String {
-    let format_field = |change: &PodChange| {
-        let value = values
-            .get(&change.key)
-            .map_or_else(|| "–".to_owned(), |value| value.replace('\n', " "));
-        format!("{}: {value}", change.key.into_str())
-    };
-    changes.iter().map(format_field).collect::<Vec<_>>().join(", ")
+    changes.iter().map(|change| format_field(change, values)).collect::<Vec<_>>().join(", ")
 }

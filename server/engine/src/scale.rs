@@ -70,10 +70,10 @@ pub(super) fn joined(snapshot: &Snapshot, myid: MyId) -> Vec<Check> {
         return vec![check(Condition::PodsStarted, false, "none", snapshot.at)];
     };
     let facts = member.facts.as_deref();
-    let phase = facts.map_or_else(
-        || "none".to_owned(),
-        |facts| facts.reason.clone().unwrap_or_else(|| facts.phase.clone()),
-    );
+    let phase = match facts {
+        Some(facts) => facts.reason.clone().unwrap_or_else(|| facts.phase.clone()),
+        None => "none".to_owned(),
+    };
     // A member on a draining node still responds, but would take its vote with it.
     let is_running = facts.is_some_and(|facts| facts.phase == "Running" && !facts.terminating);
     vec![

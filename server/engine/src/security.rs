@@ -146,7 +146,7 @@ pub(super) async fn verify_member(run: &mut Run<'_>, pod: &str) -> Result<(), Ha
         // While some are unmet, only those are listed.
         let listed: Vec<String> = results
             .into_iter()
-            .filter(|result| result.1 == is_met)
+            .filter(|(_, holds)| *holds == is_met)
             .map(|(expectation, _)| expectation)
             .collect();
         let verified = check(Condition::AccessVerified, is_met, listed.join(", "), run.clock.now());

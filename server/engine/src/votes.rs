@@ -201,8 +201,9 @@ pub(super) async fn wait_to_retry(run: &mut Run<'_>, error: ReconfigError) -> Re
     if !error.is_retryable() {
         return Err(refused());
     }
-    run.check_deadline(Condition::VotingView)
-        .map_err(|timeout_error| if error.is_from_server() { refused() } else { timeout_error })?;
+    if let Err(timed_out) = run.check_deadline(Condition::VotingView) {
+        return Err(if error.is_from_server() { refused() } else { timed_out });
+    }
     tracing::info!(ensemble.name = %run.name, error = %error, "will read the configuration again");
     run.tick().await
 }

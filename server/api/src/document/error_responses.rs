@@ -55,12 +55,28 @@ fn with_policy(mut kinds: Vec<AppError>) -> Vec<AppError> {
     kinds
 }
 
+fn response(
+    name: &'static str,
+    status: u16,
+    description: &'static str,
+    kinds: Vec<AppError>,
+) -> ErrorResponse {
+    ErrorResponse { name, status, description, kinds }
+}
+
+fn ensemble() -> EnsembleName {
+    EnsembleName::new("alpha", "orders", "zk-orders")
+}
+
+fn operation() -> OperationId {
+    OperationId("0199c0de-0000-7000-8000-000000000001".into())
+}
+
+fn missing(field: Field) -> AppError {
+    AppError::Invalid { field, error: FieldError::Missing }
+}
+
 pub(super) fn all() -> Vec<ErrorResponse> {
-    let ensemble = || EnsembleName::new("alpha", "orders", "zk-orders");
-    let operation = || OperationId("0199c0de-0000-7000-8000-000000000001".into());
-    let missing = |field| AppError::Invalid { field, error: FieldError::Missing };
-    let response =
-        |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
     let mut responses = vec![
         response(
             "Meaningless",
@@ -284,10 +300,6 @@ pub(super) fn all() -> Vec<ErrorResponse> {
 
 impl ErrorResponse {
     pub fn to_openapi(&self) -> Response {
-        let example = |kind: &AppError| -> (String, Example) {
-            let value = serde_json::to_value(Problem::new(kind)).unwrap_or_default();
-            (kind.into_str().to_owned(), ExampleBuilder::new().value(Some(value)).build())
-        };
         let content: Content = ContentBuilder::new()
             .schema(Some(Ref::from_schema_name(Problem::name())))
             .examples_from_iter(self.kinds.iter().map(example))
@@ -303,6 +315,11 @@ impl ErrorResponse {
     }
 }
 
+fn example(kind: &AppError) -> (String, Example) {
+    let value = serde_json::to_value(Problem::new(kind)).unwrap_or_default();
+    (kind.into_str().to_owned(), ExampleBuilder::new().value(Some(value)).build())
+}
+
 /// Describes a response header.
 pub(super) fn header(kind: Type, description: &str) -> Header {
     HeaderBuilder::new()
@@ -314,8 +331,6 @@ pub(super) fn header(kind: Type, description: &str) -> Header {
 /// Returns the error responses of changes to packages and operators.
 fn package_responses() -> Vec<ErrorResponse> {
     let error = || PackageError { file: "metadata.yaml".into(), kind: PackageErrorKind::Missing };
-    let response =
-        |name, status, description, kinds| ErrorResponse { name, status, description, kinds };
     vec![
         response(
             "RefusedForPackage",

@@ -73,18 +73,21 @@ pub(crate) async fn get_data(
     ApiQuery(params): ApiQuery<ZnodeParams>,
 ) -> Result<Response, ApiError> {
     let (path, bytes, version) = services.znodes().znode_data(&cx, &ensemble, &params.path).await?;
-    let name: String = path
-        .name()
-        .chars()
-        .map(|c| if c.is_ascii_alphanumeric() || "-._".contains(c) { c } else { '_' })
-        .collect();
-    let name = if name.is_empty() { "root".to_owned() } else { name };
+    let name = file_name(path.name());
     let headers = [
         (header::CONTENT_TYPE, "application/octet-stream".to_owned()),
         (header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\"")),
         (header::ETAG, format!("\"{version}\"")),
     ];
     Ok((headers, bytes).into_response())
+}
+
+/// Returns a name for a znode's data that is safe in a header.
+fn file_name(znode_name: &str) -> String {
+    if znode_name.is_empty() {
+        return "root".to_owned();
+    }
+    znode_name.replace(|c: char| !c.is_ascii_alphanumeric() && !"-._".contains(c), "_")
 }
 
 /// Lists the last ten changes made through Menagerie to a znode or its descendants.

@@ -184,8 +184,8 @@ pub fn parse_znode(body: ZnodeRecord) -> Result<Record> {
     };
     let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
     // A record that names no data must not empty a znode that exists.
-    let keeps_data =
-        body.keep_data || (body.text.is_none() && body.base64.is_none() && body.null.is_none());
+    let names_no_data = body.text.is_none() && body.base64.is_none() && body.null.is_none();
+    let keeps_data = body.keep_data || names_no_data;
     Ok(Record {
         sequence: body.sequence,
         version: body.version,

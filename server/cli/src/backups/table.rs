@@ -80,11 +80,8 @@ pub(super) fn comparison(
         ]);
     }
     let is_cut = (differences.len() as u64) < changed + deleted + created;
-    format!(
-        "{}\n{counts}{}",
-        table.trim_fmt(),
-        if is_cut { "\nonly the first are listed: name a smaller subtree" } else { "" }
-    )
+    let note = if is_cut { "\nonly the first are listed: name a smaller subtree" } else { "" };
+    format!("{}\n{counts}{note}", table.trim_fmt())
 }
 
 pub(super) fn history(znode: &PastZnode) -> String {
@@ -92,6 +89,10 @@ pub(super) fn history(znode: &PastZnode) -> String {
     for write in &znode.writes {
         let acl = write.after.as_ref().map(|after| escape_invisible(&after.acl.join(" ")));
         let before = describe(write.before.as_ref());
+        let client = match &write.session {
+            Some(session) => client_name(znode.clients.get(session)),
+            None => "ZooKeeper".to_owned(),
+        };
         writes.add_row([
             write.at.to_string(),
             write.zxid.clone(),
@@ -99,10 +100,7 @@ pub(super) fn history(znode: &PastZnode) -> String {
             before,
             describe(write.after.as_ref()),
             or_dash(acl),
-            write.session.as_ref().map_or_else(
-                || "ZooKeeper".to_owned(),
-                |session| client_name(znode.clients.get(session)),
-            ),
+            client,
         ]);
     }
     let earlier = znode
@@ -122,12 +120,14 @@ pub(super) fn history(znode: &PastZnode) -> String {
         znode.writes_since,
         writes.trim_fmt()
     )];
-    lines.extend(
-        (!znode.series.is_empty()).then(|| format!("changes to this subtree:\n{}", series(znode))),
-    );
-    lines.extend(znode.next_segment_seconds.map(|wait_s| {
-        format!("later writes aren't shipped yet: the next segment is due in {wait_s} s")
-    }));
+    if !znode.series.is_empty() {
+        lines.push(format!("changes to this subtree:\n{}", series(znode)));
+    }
+    if let Some(wait_s) = znode.next_segment_seconds {
+        lines.push(format!(
+            "later writes aren't shipped yet: the next segment is due in {wait_s} s"
+        ));
+    }
     lines.join("\n")
 }
 
@@ -155,7 +155,8 @@ fn describe(version: Option<&PastVersion>) -> String {
         Some(PastVersion { hidden: true, .. }) => "(hidden)".into(),
         Some(PastVersion { text: Some(text), .. }) => {
             let start: String = text.chars().take(MAX_CELL_CHARS).collect();
-            format!("{start:?}{}", if start.len() < text.len() { "…" } else { "" })
+            let ellipsis = if start.len() < text.len() { "…" } else { "" };
+            format!("{start:?}{ellipsis}")
         }
         Some(PastVersion { bytes: Some(bytes), .. }) => format!("({bytes} bytes)"),
         Some(_) => "(null)".into(),

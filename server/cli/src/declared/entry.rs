@@ -30,15 +30,7 @@ pub struct Context<'a> {
 impl Context<'_> {
     /// Fails unless the files create this ensemble, which the server doesn't have.
     pub fn require_declared(&self, name: &str) -> Result<()> {
-        let declares = |file: &File| {
-            file.content
-                .tenants
-                .iter()
-                .any(|entry| full_name(&entry.name).is_ok_and(|tenant| tenant == name))
-                || file.content.ensembles.iter().any(|entry| entry.name == name)
-                || file.content.addresses.iter().any(|entry| entry.name == name)
-        };
-        let is_declared = self.files.iter().any(declares);
+        let is_declared = self.files.iter().any(|file| declares(file, name));
         if is_declared {
             Ok(())
         } else {
@@ -144,19 +136,32 @@ impl<'a> Entry<'a> {
     }
 }
 
+/// Returns whether the file has an ensemble of any kind with this name.
+fn declares(file: &File, name: &str) -> bool {
+    let content = &file.content;
+    content.tenants.iter().any(|entry| full_name(&entry.name).is_ok_and(|tenant| tenant == name))
+        || content.ensembles.iter().any(|entry| entry.name == name)
+        || content.addresses.iter().any(|entry| entry.name == name)
+}
+
+fn normalize_scope(scope: &str) -> String {
+    match scope.parse::<Scope>() {
+        Ok(parsed) => String::from(parsed),
+        Err(_) => scope.to_owned(),
+    }
+}
+
 /// Names what the entry declares. Two entries for the same thing have the same name.
 impl fmt::Display for Entry<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let normalize =
-            |scope: &str| scope.parse::<Scope>().map_or_else(|_| scope.to_owned(), String::from);
         match self.item {
-            Item::Policy(policy) => write!(f, "policy {}", normalize(&policy.scope)),
+            Item::Policy(policy) => write!(f, "policy {}", normalize_scope(&policy.scope)),
             Item::Binding(Binding { account, group, role, scope }) => {
                 let group = group.as_ref().map(|group| format!("group:{}", group.trim()));
                 let name = group
                     .or_else(|| account.as_ref().map(|account| account.trim().to_lowercase()))
                     .unwrap_or_default();
-                write!(f, "binding {name} as {role} of {}", normalize(scope))
+                write!(f, "binding {name} as {role} of {}", normalize_scope(scope))
             }
             Item::Receiver(receiver) => write!(f, "receiver {}", receiver.name.trim()),
             Item::Ensemble(ensemble) => write!(f, "ensemble {}", ensemble.name),
@@ -218,11 +223,12 @@ impl Difference {
     }
 }
 
+fn one_line(value: &str) -> String {
+    if value.is_empty() { "(none)".to_owned() } else { value.replace('\n', ", ") }
+}
+
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let one_line = |value: &str| {
-            if value.is_empty() { "(none)".to_owned() } else { value.replace('\n', ", ") }
-        };
         match self {
             Self::Field { field, before, after } => {
                 write!(f, "{field}: {} -> {}", one_line(before), one_line(after))

@@ -156,14 +156,17 @@ impl PolicyEdit {
             enter(&mut form, &path, &values.join("\n"))?;
         }
         let (policy, errors) = form.parse(current.scope);
-        errors.into_iter().next().map_or_else(|| Ok(policy.into()), |error| Err(usage_error(error)))
+        match errors.into_iter().next() {
+            Some(error) => Err(usage_error(error)),
+            None => Ok(policy.into()),
+        }
     }
 }
 
 fn enter(form: &mut PolicyForm, path: &str, text: &str) -> Result<(), Failure> {
     if let Some(action) = path.strip_prefix("rules.") {
-        let (action, rule) =
-            parse_rule(action, if text.is_empty() { "free" } else { text }).map_err(usage_error)?;
+        let rule = if text.is_empty() { "free" } else { text };
+        let (action, rule) = parse_rule(action, rule).map_err(usage_error)?;
         form.set(action.into_str(), rule.into_str());
         return Ok(());
     }

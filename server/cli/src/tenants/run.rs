@@ -262,7 +262,8 @@ async fn close(
     let reply =
         submit::<ZnodesClosed>(client, output, &path, &[], &body, &options.schedule, options.wait)
             .await?;
-    reply.map_or(Ok(()), |reply| show(output, &reply, describe_closing))
+    let Some(reply) = reply else { return Ok(()) };
+    show(output, &reply, describe_closing)
 }
 
 pub(crate) fn ensure_allowed(plan: &TenantChange) -> Result<(), Failure> {
@@ -271,9 +272,10 @@ pub(crate) fn ensure_allowed(plan: &TenantChange) -> Result<(), Failure> {
 
 fn ensure_not_refused(policy: Option<&PolicyDecision>) -> Result<(), Failure> {
     let mut checks = policy.into_iter().flat_map(|policy| &policy.checks);
-    checks
-        .find(|check| check.result == CheckResult::Refuses)
-        .map_or(Ok(()), |check| Err(Failure::Blocked(format!("{} {}", check.fact, check.note))))
+    match checks.find(|check| check.result == CheckResult::Refuses) {
+        Some(check) => Err(Failure::Blocked(format!("{} {}", check.fact, check.note))),
+        None => Ok(()),
+    }
 }
 
 fn retirement(tenant: &Tenant) -> ChangeSecurity {

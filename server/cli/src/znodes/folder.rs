@@ -251,7 +251,10 @@ fn escape(name: &str) -> String {
 }
 
 fn ignore_error<T: Default>(kind: ErrorKind, result: io::Result<T>) -> io::Result<T> {
-    result.or_else(|error| if error.kind() == kind { Ok(T::default()) } else { Err(error) })
+    match result {
+        Err(error) if error.kind() == kind => Ok(T::default()),
+        result => result,
+    }
 }
 
 #[cfg(test)]

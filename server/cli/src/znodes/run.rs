@@ -377,12 +377,11 @@ async fn post_change(
 }
 
 fn parse_amount(option: &str, input: Option<&str>) -> Result<Option<u64>, Failure> {
-    let parse = |input: &str| {
-        Quantity::parse(input).ok_or_else(|| {
-            Failure::Usage(format!("{option}: “{input}” is not an amount, e.g. 10M"))
-        })
-    };
-    Ok(input.map(parse).transpose()?.map(Quantity::units))
+    let Some(input) = input else { return Ok(None) };
+    match Quantity::parse(input) {
+        Some(amount) => Ok(Some(amount.units())),
+        None => Err(Failure::Usage(format!("{option}: “{input}” is not an amount, e.g. 10M"))),
+    }
 }
 
 fn read_base64(data: &DataArgs) -> Result<String, Failure> {

@@ -123,8 +123,8 @@ impl Run<'_> {
         );
         // Until a restore has switched, its members can go back to their earlier data.
         let can_undo = matches!(&record.step, Step::Restore(step) if *step != RestoreStep::Switch);
-        let can_abort = record.state == StepState::Running
-            && (can_undo || only_waits && self.plan.can_pause_after(self.step_index));
+        let can_stop_waiting = only_waits && self.plan.can_pause_after(self.step_index);
+        let can_abort = record.state == StepState::Running && (can_undo || can_stop_waiting);
         if can_abort && self.abort_checked_at.elapsed() >= ABORT_CHECK_INTERVAL {
             self.abort_checked_at = Instant::now();
             if self.save().await? == Some(ControlRequest::Abort) {

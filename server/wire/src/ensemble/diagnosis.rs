@@ -92,7 +92,7 @@ pub struct Clue {
 
 impl From<&explanation::Clue> for Clue {
     fn from(clue: &explanation::Clue) -> Self {
-        let text = Some(clue.text.clone()).filter(|text| !text.is_empty());
+        let text = if clue.text.is_empty() { None } else { Some(clue.text.clone()) };
         Self { member: clue.myid, source: clue.source, at: clue.at.into(), text }
     }
 }
