@@ -1,7 +1,9 @@
+pub(super) mod blocker;
 pub(super) mod change;
 pub(super) mod clear;
 pub(super) mod compare;
 pub(super) mod import;
+pub(super) mod input_error;
 pub(super) mod search;
 pub(super) mod usage;
 use menagerie_model::znodes::DataFormat;

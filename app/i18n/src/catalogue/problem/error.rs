@@ -15,8 +15,7 @@ use super::{
         opensaola::{operator, package_error, publish},
         self_service::policy::POLICY,
         time::TIME,
-        with_note,
-        znodes::change::{self},
+        with_note, znodes,
     },
     PROBLEMS,
     field::{field_error, path_error},
@@ -300,7 +299,7 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
                 .collect::<Vec<_>>()
                 .join(SPACE),
         ),
-        AppError::ZnodeBlocked { path, blocker } => change::blocker(path, *blocker),
+        AppError::ZnodeBlocked { path, blocker } => znodes::blocker::blocker(path, *blocker),
         AppError::MoveBlocked { blocker } => moves::blocker(blocker),
         AppError::TenantBlocked { blocker } => super::super::tenants::blocker(blocker),
         AppError::BackupBlocked { blocker } => backups::blocker(*blocker),
@@ -364,7 +363,7 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
             path_error(*cause),
         ),
         AppError::ZnodeDenied { path, permission } => (
-            change::denial(path, *permission),
+            znodes::blocker::denial(path, *permission),
             message!(
                 "An administrator can add a credential that may, under Access, ZooKeeper \
                  credentials.",

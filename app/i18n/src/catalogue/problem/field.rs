@@ -17,7 +17,7 @@ use super::super::{
     clusters::CLUSTERS,
     count,
     self_service::policy::POLICY,
-    znodes::change,
+    znodes::input_error,
 };
 use crate::problem::delete_command;
 
@@ -49,7 +49,7 @@ pub(super) fn field_error(field: Field, error: &FieldError) -> String {
                 "已达到 {limit} 个的上限。请先删除一个。"
             )
         }
-        FieldError::Znode(cause) => change::describe_error(cause),
+        FieldError::Znode(cause) => input_error::describe_error(cause),
         FieldError::Address(cause) => super::super::addresses::error(cause),
         FieldError::Connection(cause) => (CLUSTERS.error)(cause),
         FieldError::Policy(cause) => (POLICY.error)(cause),
