@@ -18,6 +18,7 @@ mod preflight;
 mod repair;
 pub(super) mod replace;
 pub(super) mod restart;
+pub(super) mod restore;
 mod scale;
 pub(super) mod security;
 pub(super) mod sharing;

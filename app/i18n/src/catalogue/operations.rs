@@ -10,8 +10,7 @@ use menagerie_model::{
 
 use super::{
     COMMA,
-    actions::{data_at_risk, expand_volumes, guard::GUARDS, names, plan::PLAN, restart},
-    backups::exact,
+    actions::{data_at_risk, expand_volumes, guard::GUARDS, names, plan::PLAN, restart, restore},
     ensemble::owner,
     fleet::FLEET,
     time::TIME,
@@ -441,7 +440,7 @@ fn failure(failure: &FailureReason) -> String {
             message!("{pod} has unexpected values: {actual}.", "{pod} 的值与写入的不同：{actual}。")
         }
         FailureReason::RestoreFailed { reason, has_switched } => {
-            exact::failure(reason, *has_switched)
+            restore::failure(reason, *has_switched)
         }
         FailureReason::ImageNotPulled { pod, image, reason, driver, .. } => {
             message!(

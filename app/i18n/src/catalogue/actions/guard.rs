@@ -4,7 +4,6 @@ use menagerie_model::{ensemble::deployer::DeployerKind, plan::GuardFact};
 
 use super::{
     super::{
-        backups::exact,
         capitalise, count,
         ensemble::{finding::down_cause, owner::OWNER, release},
         list, permissions,
@@ -12,8 +11,8 @@ use super::{
         self_service::policy::POLICY,
     },
     admission, adoption, configure, create, data_at_risk, delete, deployment, expand_volumes, node,
-    outage, pod_template, preflight, repair, replace, restart, scale, security, sharing, stop,
-    upgrade,
+    outage, pod_template, preflight, repair, replace, restart, restore, scale, security, sharing,
+    stop, upgrade,
 };
 use crate::actions::plan::lacks_platform_actions;
 
@@ -119,7 +118,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Admission(fact) => admission::guard(fact),
         GuardFact::Adoption(fact) => adoption::guard(fact),
         GuardFact::Security(fact) => security::guard(fact),
-        GuardFact::Restore(fact) => exact::guard(fact),
+        GuardFact::Restore(fact) => restore::guard(fact),
         GuardFact::Sharing(fact) => sharing::guard(fact),
         GuardFact::Agreement(fact) => replace::agreement(fact),
         GuardFact::Deployment(fact) => deployment::guard(fact),
@@ -262,7 +261,7 @@ fn note(fact: &GuardFact) -> Option<String> {
         GuardFact::Admission(fact) => admission::guard_note(fact)?,
         GuardFact::Adoption(fact) => adoption::guard_note(fact),
         GuardFact::Security(fact) => security::guard_note(fact)?.into(),
-        GuardFact::Restore(fact) => exact::guard_note(fact)?.into(),
+        GuardFact::Restore(fact) => restore::guard_note(fact)?.into(),
         GuardFact::Sharing(fact) => sharing::guard_note(fact).into(),
         GuardFact::Agreement(fact) => replace::agreement_note(fact),
         GuardFact::Deployment(fact) => deployment::guard_note(fact),

@@ -7,8 +7,8 @@ use menagerie_model::{
 };
 
 use super::{
-    super::{backups::exact, count, list},
-    adoption, expand_volumes, outage, repair, replace, restart, security, sharing,
+    super::{count, list},
+    adoption, expand_volumes, outage, repair, replace, restart, restore, security, sharing,
 };
 use crate::actions::plan::{is_stateful_set, sorted_ids};
 
@@ -161,7 +161,7 @@ pub(super) fn step(step: &Step) -> String {
         }
         Step::Adoption(step) => adoption::step(step).into(),
         Step::Security(step) => security::step(step),
-        Step::Restore(step) => exact::step(step).into(),
+        Step::Restore(step) => restore::step(step).into(),
         Step::AwaitSettings { .. } => {
             message!("Wait until you have deployed the settings", "等待你部署配置")
         }
@@ -347,7 +347,7 @@ pub(super) fn step_note(step: &Step) -> String {
         Step::RecreateStatefulSet { .. } => expand_volumes::RECREATE_NOTE.into(),
         Step::Adoption(step) => adoption::step_note(step).into(),
         Step::Security(step) => security::step_note(step).into(),
-        Step::Restore(step) => exact::step_note(step).into(),
+        Step::Restore(step) => restore::step_note(step).into(),
         Step::AwaitSettings { .. } => {
             message!(
                 "With Helm or through Git. The operation pauses if that takes long, or changes \
