@@ -1,13 +1,75 @@
-//! The error of a rejected form, read from the URL that the rejection redirects to.
+//! The error of a rejected form, written to and read from the URL that the rejection redirects to.
 
 use menagerie_model::{
     OperationId,
     backups::BackupBlocker,
+    error::AppError,
     form_field::{Field, FieldError},
     moves::MoveBlocker,
+    plan::GuardFact,
+    self_service::policy::PolicyFact,
     znodes::{ZnodePath, change::ZnodeBlocker},
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
+
+use super::{Href, query};
+
+/// The maximum length of an upstream error message in a URL.
+const MAX_MESSAGE_CHARS: usize = 400;
+
+impl Href {
+    /// Returns this URL with a form error and the reason that the user entered.
+    pub fn with_problem(&self, problem: &AppError, reason: &str) -> String {
+        let mut pairs =
+            vec![("problem", problem.into_str().to_owned()), ("reason", reason.to_owned())];
+        match problem {
+            AppError::Busy { operation } => pairs.push(("operation", operation.to_string())),
+            AppError::SignInRefused { tries_left } => pairs.push(("tries", tries_left.to_string())),
+            AppError::SignInThrottled { wait_s } | AppError::RateLimited { wait_s } => {
+                pairs.push(("wait", wait_s.to_string()))
+            }
+            AppError::Invalid { field, error } => pairs.push(("fault", to_json(&(field, error)))),
+            AppError::OutsideWindow { until } => pairs.push(("fault", to_json(until))),
+            AppError::WrongRequestState { state } => pairs.push(("fault", to_json(state))),
+            AppError::ApprovalRefused { refusal } => pairs.push(("fault", to_json(refusal))),
+            // The forms for an undo and a restore list no checks.
+            AppError::Blocked { fact } => {
+                if let GuardFact::Policy(check) = &**fact
+                    && matches!(check.fact, PolicyFact::Action { .. } | PolicyFact::Unreadable)
+                {
+                    pairs.push(("fault", to_json(check)));
+                }
+            }
+            AppError::EnsembleUnreachable { name } | AppError::EnsembleRefuses { name } => {
+                pairs.push(("fault", to_json(name)))
+            }
+            AppError::EnsembleTls { name, error } => pairs.push(("fault", to_json(&(name, error)))),
+            AppError::NoZnode { path } => pairs.push(("fault", to_json(path))),
+            AppError::ZnodeDenied { path, permission } => {
+                pairs.push(("fault", to_json(&(path, permission))))
+            }
+            AppError::BackupBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
+            AppError::MoveBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
+            AppError::TenantBlocked { blocker } => pairs.push(("fault", to_json(blocker))),
+            AppError::ZnodeBlocked { path, blocker } => {
+                pairs.push(("fault", to_json(&(path, blocker))))
+            }
+            AppError::PlatformRefused { message }
+            | AppError::KubernetesRefused { message }
+            | AppError::OidcRefused { message } => {
+                pairs.push(("said", message.chars().take(MAX_MESSAGE_CHARS).collect()))
+            }
+            AppError::Internal { request_id } => pairs.push(("request", request_id.clone())),
+            _ => {}
+        }
+        let separator = if self.0.contains('?') { '&' } else { '?' };
+        format!("{self}{separator}{}", query::encode_pairs(&pairs))
+    }
+}
+
+fn to_json(details: &impl Serialize) -> String {
+    serde_json::to_string(details).unwrap_or_default()
+}
 
 /// The query parameters that `Href::with_problem` writes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]

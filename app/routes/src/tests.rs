@@ -1,5 +1,7 @@
+use menagerie_model::error::AppError;
 use menagerie_view::{
     actions::{pod_template::form::PodForm, settings::form::ConfigureForm},
+    fleet::FleetQuery,
     znodes::ZnodeQuery,
 };
 
