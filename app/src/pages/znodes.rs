@@ -38,7 +38,7 @@ use menagerie_view::{
 };
 
 use self::{
-    detail::Detail, explorer::Explorer, link_tree::LinkTree, panels::Bookmarks, tree::Tree,
+    bookmark::Bookmarks, detail::Detail, explorer::Explorer, link_tree::LinkTree, tree::Tree,
 };
 use super::znodes::edit::{Changed, Editing, EditingOverlays};
 use crate::{

@@ -1,13 +1,70 @@
-//! Posts the form of the bookmarks in the background, because loading the page again would close
-//! the tree's branches.
+//! The bookmarks above the tree. Their form is posted in the background, because loading the page
+//! again would close the tree's branches.
 
 use leptos::{
     ev::SubmitEvent, prelude::*, server_fn::request::browser::Request, task::spawn_local,
     web_sys::js_sys::encode_uri_component,
 };
-use menagerie_model::znodes::ZnodePath;
+use menagerie_model::{
+    EnsembleName,
+    znodes::{ZnodePath, escape_invisible},
+};
+use menagerie_routes as routes;
 
 use super::{dom::closest, explorer::Explorer};
+use crate::{
+    i18n::messages,
+    ui::{Icon, IconName},
+};
+
+/// Links to the bookmarks, and a button that adds the selected znode.
+#[component]
+pub fn Bookmarks(name: EnsembleName, current: ZnodePath, paths: Vec<ZnodePath>) -> impl IntoView {
+    let text = &messages().znodes;
+    let add = (current.depth() > 0 && !paths.contains(&current)).then(|| {
+        view! {
+            <button class="btn s">
+                <Icon name=IconName::Plus />
+                {text.bookmark}
+            </button>
+        }
+    });
+    let links = paths.iter().map(|path| {
+        let label = escape_invisible(path.as_str());
+        view! {
+            <span class="join">
+                <a
+                    class="btn s mono"
+                    href=routes::znode(&name, path.as_str()).to_string()
+                    data-noscroll=""
+                    title=label.clone()
+                >
+                    <span class="cut">{label.clone()}</span>
+                </a>
+                <button
+                    class="btn s"
+                    name="remove"
+                    value=path.to_string()
+                    aria-label=(text.unbookmark)(&label)
+                >
+                    <Icon name=IconName::Cross />
+                </button>
+            </span>
+        }
+    });
+    view! {
+        <form
+            class="row bookmarks"
+            method="post"
+            action=routes::bookmark_znode(&name).to_string()
+            aria-label=text.bookmarks
+        >
+            <input type="hidden" name="path" value=current.to_string() />
+            {links.collect_view()}
+            {add}
+        </form>
+    }
+}
 
 /// Returns the handler of the form's submit event.
 pub fn submit_handler(explorer: Explorer) -> impl Fn(SubmitEvent) {

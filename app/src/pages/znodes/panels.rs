@@ -1,24 +1,30 @@
-//! The panels around the selected znode's data: stat, quota, queue, owner, ACL, bookmarks and past
-//! changes.
+//! The panels around the selected znode's data: stat, quota, sessions, ACL and past changes.
+
+mod acl;
+mod sessions;
 
 use leptos::{either::Either, prelude::*};
-use menagerie_i18n::{Explained, number::thousands, znodes::QueueLabels};
+use menagerie_i18n::number::thousands;
 use menagerie_model::{
     EnsembleName, Timestamp,
     audit::znode_change::ZnodeChangeRecord,
     znodes::{
-        Acl, Stat, ZnodePath,
+        Stat, ZnodePath,
         change::{Quota, QuotaLimit},
         escape_invisible,
     },
 };
 use menagerie_routes as routes;
-use menagerie_view::znodes::page::{Queue, QueueEntry, SessionOwner, ZnodePage};
 
 use crate::{
     components::ZxidText,
     i18n::{messages, punctuation},
-    ui::{Ago, Dash, Icon, IconName, Mark, Note, Panel, Shape},
+    ui::{Ago, Dash, Mark, Panel, Shape},
+};
+
+pub use self::{
+    acl::AclTable,
+    sessions::{EphemeralOwner, QueuePanel},
 };
 
 /// The selected znode's stat, with ZooKeeper's field names.
@@ -129,232 +135,6 @@ pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl Int
             </div>
             {ancestor_link}
         </Panel>
-    }
-}
-
-/// The queue of a lock or an election: the first contender, those waiting, and when each joined.
-#[component]
-pub fn QueuePanel(name: EnsembleName, queue: Queue, now: Timestamp) -> impl IntoView {
-    let text = &messages().znodes;
-    let QueueLabels { title, first } = (text.queue)(queue.kind);
-    let more = queue.total.saturating_sub(queue.entries.len() as u64);
-    let row = move |(index, entry): (usize, QueueEntry)| {
-        let href = routes::znode(&name, entry.path.as_str()).to_string();
-        let client = if entry.client.is_some() || entry.is_unseen {
-            (messages().clients.known_client)(&entry.session, entry.client.as_ref())
-        } else {
-            (messages().clients.unknown_client)(&entry.session)
-        };
-        view! {
-            <li>
-                <div>
-                    <strong>{if index == 0 { first } else { text.waiting }}</strong>
-                    " "
-                    <a class="mono" href=href data-noscroll="">
-                        {client}
-                    </a>
-                    <p class="soft">{text.joined}" "<Ago at=entry.since now /></p>
-                </div>
-            </li>
-        }
-    };
-    view! {
-        <Panel id="queue" title=title>
-            <ol class="changes">{queue.entries.into_iter().enumerate().map(row).collect_view()}</ol>
-            {(more > 0).then(|| view! { <p class="more">{(text.more_waiting)(more)}</p> })}
-        </Panel>
-    }
-}
-
-/// The owner of an ephemeral znode: its session, client and pod, and the znodes that would
-/// disappear with that session. Renders nothing for a persistent znode.
-#[component]
-pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
-    let text = &messages().znodes;
-    let client_text = &messages().clients;
-    let session = page.stat.ephemeral_owner?;
-    let (rows, footer) = match page.ephemeral_owner {
-        SessionOwner::Unknown => (vec![stat_row(text.session, session, None)], None),
-        SessionOwner::Unlisted { is_disconnected, last_seen } => {
-            let mut rows = vec![stat_row(text.session, session.clone(), None)];
-            let seen = last_seen.map(|client| (client_text.known_client)(&session, Some(&client)));
-            rows.extend(seen.map(|client| {
-                stat_row(client_text.client, client, Some(client_text.last_seen.to_owned()))
-            }));
-            (rows, is_disconnected.then(|| client_text.disconnected.to_owned()))
-        }
-        SessionOwner::Client { client, znodes } => {
-            let mut rows = vec![
-                stat_row(
-                    text.session,
-                    session,
-                    Some((client_text.session_timeout)(client.timeout_ms)),
-                ),
-                stat_row(
-                    client_text.client,
-                    client.address.clone(),
-                    Some((client_text.connected_to)(&client.member)),
-                ),
-            ];
-            rows.extend(
-                client
-                    .user
-                    .as_deref()
-                    .map(|user| stat_row(client_text.user, escape_invisible(user), None)),
-            );
-            if let Some(pod) = &client.pod {
-                rows.push(stat_row(
-                    client_text.pod,
-                    format!("{}/{}", pod.namespace, pod.name),
-                    pod.node.as_deref().map(client_text.on_node),
-                ));
-                rows.extend(
-                    pod.workload
-                        .clone()
-                        .map(|workload| stat_row(client_text.workload, workload, None)),
-                );
-            }
-            (rows, Some((client_text.expiry_note)(znodes, client.timeout_ms)))
-        }
-    };
-    Some(view! {
-        <Panel id="holder" title=text.holder note=text.holder_note>
-            <ol class="chain">{rows}</ol>
-            {footer.map(|footer| view! { <p class="more">{footer}</p> })}
-        </Panel>
-    })
-}
-
-fn stat_row(label: &'static str, value: String, note: Option<String>) -> impl IntoView {
-    view! {
-        <li>
-            <span class="dim">{label}</span>
-            <b class="mono">{value}</b>
-            <span class="soft">{note}</span>
-        </li>
-    }
-}
-
-/// The selected znode's ACL, with a warning if the ensemble doesn't enforce ACLs.
-#[component]
-pub fn AclTable(acl: Option<Vec<Acl>>, version: i32, skipped: bool) -> impl IntoView {
-    let text = &messages().znodes;
-    let Explained { title, detail } = text.acl_skipped;
-    let warning = skipped.then(|| {
-        view! {
-            <div class="body">
-                <Note shape=Shape::Warn title detail />
-            </div>
-        }
-    });
-    let body = match acl {
-        None => Either::Left(view! { <p class="body soft">{text.acl_denied}</p> }),
-        Some(entries) => {
-            let headings = text
-                .permissions
-                .iter()
-                .map(|(letter, label)| {
-                    view! {
-                        <th scope="col">
-                            <abbr title=*label>{*letter}</abbr>
-                        </th>
-                    }
-                })
-                .collect_view();
-            let rows = entries.into_iter().map(acl_row).collect_view();
-            Either::Right(view! {
-                <div class="scroll">
-                    <table class="tbl acl">
-                        <caption class="vh">{(text.acl_caption)(version)}</caption>
-                        <thead>
-                            <tr>
-                                <th scope="col">{text.identity}</th>
-                                {headings}
-                            </tr>
-                        </thead>
-                        <tbody>{rows}</tbody>
-                    </table>
-                </div>
-            })
-        }
-    };
-    view! {
-        <Panel id="acl" title=text.acl>
-            {warning}
-            {body}
-        </Panel>
-    }
-}
-
-fn acl_row(entry: Acl) -> impl IntoView {
-    let text = &messages().znodes;
-    let cells =
-        [entry.read, entry.write, entry.create, entry.delete, entry.admin].map(|is_granted| {
-            let (class, mark, label) =
-                if is_granted { ("", "●", text.yes) } else { ("dim", "–", text.no) };
-            view! {
-                <td class=class>
-                    <span aria-hidden="true">{mark}</span>
-                    <span class="vh">{label}</span>
-                </td>
-            }
-        });
-    view! {
-        <tr>
-            <th scope="row" class="mono">
-                {format!("{}:{}", entry.scheme, entry.id)}
-            </th>
-            {cells.into_iter().collect_view()}
-        </tr>
-    }
-}
-
-/// Links to the bookmarks, and a button that adds the selected znode.
-#[component]
-pub fn Bookmarks(name: EnsembleName, current: ZnodePath, paths: Vec<ZnodePath>) -> impl IntoView {
-    let text = &messages().znodes;
-    let add = (current.depth() > 0 && !paths.contains(&current)).then(|| {
-        view! {
-            <button class="btn s">
-                <Icon name=IconName::Plus />
-                {text.bookmark}
-            </button>
-        }
-    });
-    let links = paths.iter().map(|path| {
-        let label = escape_invisible(path.as_str());
-        view! {
-            <span class="join">
-                <a
-                    class="btn s mono"
-                    href=routes::znode(&name, path.as_str()).to_string()
-                    data-noscroll=""
-                    title=label.clone()
-                >
-                    <span class="cut">{label.clone()}</span>
-                </a>
-                <button
-                    class="btn s"
-                    name="remove"
-                    value=path.to_string()
-                    aria-label=(text.unbookmark)(&label)
-                >
-                    <Icon name=IconName::Cross />
-                </button>
-            </span>
-        }
-    });
-    view! {
-        <form
-            class="row bookmarks"
-            method="post"
-            action=routes::bookmark_znode(&name).to_string()
-            aria-label=text.bookmarks
-        >
-            <input type="hidden" name="path" value=current.to_string() />
-            {links.collect_view()}
-            {add}
-        </form>
     }
 }
 
