@@ -6,25 +6,20 @@
 
 pub(super) mod export;
 pub(super) mod import;
-
-use std::collections::HashMap;
+mod posted_form;
 
 use axum::{
-    Extension, Form, Json,
+    Extension, Json,
     body::Body,
-    extract::{DefaultBodyLimit, FromRequest, Request, State},
+    extract::{Request, State},
     http::{HeaderMap, Method, StatusCode, header},
     response::{IntoResponse, Redirect, Response},
 };
 use menagerie_api::{
-    body_limit::ZNODE_FIELDS_LIMIT,
     caller::{Caller, EnsemblePath, EnsemblePathWith},
     problem::{self, problem},
 };
-use menagerie_core::{
-    context::RequestContext,
-    error::{LogError, Result},
-};
+use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleName,
@@ -33,9 +28,8 @@ use menagerie_model::{
     znodes::{Acl, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_routes as routes;
-use menagerie_service::znodes::{AclLogin, AppliedChange, Confirmation, invalid};
+use menagerie_service::znodes::{AppliedChange, Confirmation, invalid};
 use menagerie_view::{
-    original::Original,
     requests::page::Submitted,
     znodes::{
         change::{
@@ -48,11 +42,12 @@ use menagerie_view::{
     },
 };
 
+use self::posted_form::{PostedForm, read_form};
 use super::forms::{
     form_field,
     submit::{WithSubmit, submit_context},
 };
-use crate::http::{AppState, language, multipart, ui};
+use crate::http::{AppState, language, ui};
 
 /// A rejected form and its error, used to render the form's page again.
 #[derive(Clone, Debug)]
@@ -295,60 +290,4 @@ fn add_entry(acl: &mut String, entry: &Acl) {
     let others =
         acl.lines().map(str::trim).filter(|other| !other.is_empty() && !other.starts_with(&prefix));
     *acl = others.chain([line.as_str()]).collect::<Vec<_>>().join("\n");
-}
-
-struct PostedForm {
-    form: ZnodeForm,
-    original: Original,
-    login: AclLogin,
-    file: Option<Vec<u8>>,
-}
-
-async fn read_form(request: Request) -> Result<PostedForm> {
-    let (mut fields, file) = read_fields(request).await?;
-    let mut take = |name: &str| fields.remove(name).unwrap_or_default();
-    let login = AclLogin {
-        user: take("login_user"),
-        password: take("login_password").into(),
-        permissions: take("login_permissions"),
-    };
-    let original = Original::from_field(&take(Original::FIELD));
-    let fields = fields.into_iter().collect();
-    let form = serde_json::from_value(fields)
-        .map_err(|error| multipart::form_error(400).with_source(error))?;
-    Ok(PostedForm { form, original, login, file })
-}
-
-/// Returns the text fields by name, and the uploaded file if there is one.
-async fn read_fields(mut request: Request) -> Result<(HashMap<String, String>, Option<Vec<u8>>)> {
-    // A form without a file may be URL-encoded.
-    if request
-        .headers()
-        .get(header::CONTENT_TYPE)
-        .is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded"))
-    {
-        DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT).apply(&mut request);
-        let form = Form::from_request(request, &()).await;
-        return form
-            .map(|Form(fields)| (fields, None))
-            .map_err(|error| multipart::form_error(error.status().as_u16()).with_source(error));
-    }
-    let mut fields = HashMap::new();
-    let mut file = None;
-    let parts = multipart::parts(request).await?;
-    if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>()
-        > ZNODE_FIELDS_LIMIT
-    {
-        return Err(multipart::form_error(413));
-    }
-    for multipart::Part { name, has_file_name, bytes } in parts {
-        if name != "file" {
-            let text = str::from_utf8(&bytes)
-                .map_err(|error| multipart::form_error(400).with_source(error))?;
-            fields.insert(name, text.to_owned());
-        } else if has_file_name || !bytes.is_empty() {
-            file = Some(bytes.into());
-        }
-    }
-    Ok((fields, file))
 }
