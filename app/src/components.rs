@@ -78,7 +78,9 @@ pub use request_table::{RequestTable, request_state};
 pub use runbook::runbook_link;
 pub use search_row::SearchRow;
 pub use submit_fields::{SubmitFields, provide_submit_input, submit_label, use_submit_input};
-pub use time_axis::{Plot, TimeAxis, TimeInput, TimeStrip, time_labels, vertical_line, zoned_time};
+pub use time_axis::{
+    Period, Plot, TimeAxis, TimeInput, TimeStrip, time_labels, vertical_line, zoned_time,
+};
 pub use time_bar::{TimeBar, form_target};
 pub use verdict::VerdictPanel;
 pub use zxid::{ZxidText, shared_digits};

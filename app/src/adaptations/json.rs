@@ -38,60 +38,71 @@ impl de::Error for JsonError {
     }
 }
 
-/// A JSON value or, if the second field is set, an object's key.
+/// A JSON value or, if `key` is set, an object's key.
 #[derive(Clone, Copy)]
-struct Json<'a>(&'a Value, Option<&'a str>);
+struct Json<'a> {
+    value: &'a Value,
+    key: Option<&'a str>,
+}
 
 struct Items<'a>(slice::Iter<'a, Value>);
 
-/// An object's remaining entries, and the value of the last key read.
-struct Entries<'a>(map::Iter<'a>, &'a Value);
+/// An object's entries.
+struct Entries<'a> {
+    remaining: map::Iter<'a>,
+    /// The value of the last key read.
+    value: &'a Value,
+}
 
-/// An enum variant's name and content.
-struct Variant<'a>(Json<'a>, Json<'a>);
+/// A variant of an enum.
+struct Variant<'a> {
+    name: Json<'a>,
+    content: Json<'a>,
+}
 
 impl<'a> Json<'a> {
     const fn from_value(value: &'a Value) -> Self {
-        Self(value, None)
+        Self { value, key: None }
     }
 
     const fn from_key(key: &'a str) -> Self {
-        Self(&Value::Null, Some(key))
+        Self { value: &Value::Null, key: Some(key) }
     }
 
     fn text(self) -> Option<&'a str> {
-        self.1.or(self.0.as_str())
+        self.key.or(self.value.as_str())
     }
 
     fn unsigned(self) -> Option<u64> {
-        self.0.as_u64().or_else(|| self.1?.parse().ok())
+        self.value.as_u64().or_else(|| self.key?.parse().ok())
     }
 
     fn signed(self) -> Option<i64> {
-        self.0.as_i64().or_else(|| self.1?.parse().ok())
+        self.value.as_i64().or_else(|| self.key?.parse().ok())
     }
 
     fn items(self) -> Option<Items<'a>> {
-        Some(Items(self.0.as_array()?.iter()))
+        Some(Items(self.value.as_array()?.iter()))
     }
 
     fn entries(self) -> Option<Entries<'a>> {
-        Some(Entries(self.0.as_object()?.iter(), &Value::Null))
+        Some(Entries { remaining: self.value.as_object()?.iter(), value: &Value::Null })
     }
 
     /// Reads a variant: either a bare name, or an object with the name as its only key.
     fn variant(self) -> Option<Variant<'a>> {
         let Some(mut entries) = self.entries() else {
-            return Some(Variant(self, Self::from_value(&Value::Null)));
+            return Some(Variant { name: self, content: Self::from_value(&Value::Null) });
         };
-        Some(Variant(entries.next_key()?, Self::from_value(entries.1)))
+        let name = entries.next_key()?;
+        Some(Variant { name, content: Self::from_value(entries.value) })
     }
 }
 
 impl<'a> Entries<'a> {
     fn next_key(&mut self) -> Option<Json<'a>> {
-        let (key, value) = self.0.next()?;
-        self.1 = value;
+        let (key, value) = self.remaining.next()?;
+        self.value = value;
         Some(Json::from_key(key))
     }
 }
@@ -109,12 +120,12 @@ impl<'de> Deserializer<'de> for Json<'_> {
     type Error = JsonError;
 
     deserialize_methods! {
-        visit_bool(|json: Self| json.0.as_bool()): deserialize_bool();
+        visit_bool(|json: Self| json.value.as_bool()): deserialize_bool();
         visit_u64(Self::unsigned):
             deserialize_u8() deserialize_u16() deserialize_u32() deserialize_u64();
         visit_i64(Self::signed):
             deserialize_i8() deserialize_i16() deserialize_i32() deserialize_i64();
-        visit_f64(|json: Self| json.0.as_f64()): deserialize_f32() deserialize_f64();
+        visit_f64(|json: Self| json.value.as_f64()): deserialize_f32() deserialize_f64();
         visit_str(Self::text):
             deserialize_char() deserialize_str() deserialize_string() deserialize_identifier();
         visit_seq(Self::items):
@@ -128,11 +139,11 @@ impl<'de> Deserializer<'de> for Json<'_> {
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
-        if self.0.is_null() { visitor.visit_none() } else { visitor.visit_some(self) }
+        if self.value.is_null() { visitor.visit_none() } else { visitor.visit_some(self) }
     }
 
     fn deserialize_unit<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
-        self.0.as_null().ok_or(JsonError).and_then(|()| visitor.visit_unit())
+        self.value.as_null().ok_or(JsonError).and_then(|()| visitor.visit_unit())
     }
 
     fn deserialize_unit_struct<V: Visitor<'de>>(
@@ -148,8 +159,8 @@ impl<'de> Deserializer<'de> for Json<'_> {
     }
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value> {
-        match self.0 {
-            Value::Null if self.1.is_none() => visitor.visit_unit(),
+        match self.value {
+            Value::Null if self.key.is_none() => visitor.visit_unit(),
             Value::Bool(_) => self.deserialize_bool(visitor),
             Value::Number(number) if number.is_u64() => self.deserialize_u64(visitor),
             Value::Number(number) if number.is_i64() => self.deserialize_i64(visitor),
@@ -177,7 +188,7 @@ impl<'de> MapAccess<'de> for Entries<'_> {
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value> {
-        seed.deserialize(Json::from_value(self.1))
+        seed.deserialize(Json::from_value(self.value))
     }
 }
 
@@ -186,7 +197,7 @@ impl<'de, 'a> EnumAccess<'de> for Variant<'a> {
     type Variant = Json<'a>;
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Json<'a>)> {
-        Ok((seed.deserialize(self.0)?, self.1))
+        Ok((seed.deserialize(self.name)?, self.content))
     }
 }
 

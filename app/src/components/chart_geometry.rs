@@ -18,7 +18,7 @@ pub fn member_paths(series: &Series, metric: Metric, max: u32) -> Vec<(String, S
 pub fn step_path(values: &[Option<u32>], max: u32) -> String {
     let mut path = String::new();
     let mut is_open = false;
-    for (from, to, value) in runs(values) {
+    for Run { from, to, value } in runs(values) {
         if let Some(value) = value {
             let y = 100 - u64::from(value) * 100 / u64::from(max);
             path += &if is_open { format!("V{y}H{to}") } else { format!("M{from} {y}H{to}") };
@@ -31,8 +31,8 @@ pub fn step_path(values: &[Option<u32>], max: u32) -> String {
 /// Builds a horizontal bar for each run of values equal to `target`.
 pub fn bar_path(values: &[Option<u32>], target: u32) -> String {
     runs(values)
-        .filter(|run| run.2 == Some(target))
-        .map(|(from, to, _)| format!("M{from} 50H{to}"))
+        .filter(|run| run.value == Some(target))
+        .map(|Run { from, to, .. }| format!("M{from} 50H{to}"))
         .collect()
 }
 
@@ -48,10 +48,17 @@ pub fn axis_max(peak: u32) -> u32 {
     (peak / unit + 1).saturating_mul(unit).checked_next_multiple_of(2).unwrap_or(u32::MAX)
 }
 
-fn runs(values: &[Option<u32>]) -> impl Iterator<Item = (usize, usize, Option<u32>)> {
+/// Adjacent points with the same value. `to` is exclusive.
+struct Run {
+    from: usize,
+    to: usize,
+    value: Option<u32>,
+}
+
+fn runs(values: &[Option<u32>]) -> impl Iterator<Item = Run> {
     values.chunk_by(PartialEq::eq).scan(0, |end, run| {
         *end += run.len();
-        Some((*end - run.len(), *end, run[0]))
+        Some(Run { from: *end - run.len(), to: *end, value: run[0] })
     })
 }
 

@@ -19,14 +19,22 @@ use crate::i18n::messages;
 /// A shorter movement is a click.
 const MIN_DRAG_PX: i32 = 5;
 
+/// A horizontal position in a plot.
+#[derive(Clone, Copy)]
+struct Position {
+    /// The index of the series' point.
+    point: usize,
+    x_px: i32,
+}
+
 /// The state that outlives a refresh of the page's data. Its signals are reference-counted, because
 /// listeners can outlive their owner.
 #[derive(Clone, Default)]
 pub struct TimeInput {
     /// The index of the point under the pointer.
     pub cursor: ArcRwSignal<Option<usize>>,
-    /// The point and the pixel at which a drag began.
-    anchor: ArcRwSignal<Option<(usize, i32)>>,
+    /// Where a drag began.
+    anchor: ArcRwSignal<Option<Position>>,
     /// The time zones that the browser knows, its own first. Empty until the user opens their menu.
     pub(super) zones: ArcRwSignal<Vec<String>>,
 }
@@ -95,7 +103,7 @@ pub fn Plot(
         }
     };
     let input = axis.input.clone();
-    let hover = move |event: PointerEvent| input.cursor.set(Some(locate(&event, points).0));
+    let hover = move |event: PointerEvent| input.cursor.set(Some(locate(&event, points).point));
     let input = axis.input.clone();
     let leave = move |_: PointerEvent| {
         input.anchor.set(None);
@@ -105,25 +113,27 @@ pub fn Plot(
     let cursor = move || {
         let point = input.cursor.get()?;
         Some(match input.anchor.get() {
-            Some((start, _)) => band_path(start.min(point)..start.max(point) + 1),
+            Some(start) => band_path(start.point.min(point)..start.point.max(point) + 1),
             None => vertical_line(point),
         })
     };
     let navigate = use_navigate();
     let release = move |event: PointerEvent| {
-        let Some((start, start_x)) = axis.input.anchor.get_untracked() else { return };
+        let Some(start) = axis.input.anchor.get_untracked() else { return };
         axis.input.anchor.set(None);
         axis.input.cursor.set(None);
-        let (end, end_x) = locate(&event, points);
-        if (end_x - start_x).abs() >= MIN_DRAG_PX {
-            let range =
-                axis.window.between(series.at(start.min(end)), series.at(start.max(end) + 1));
+        let end = locate(&event, points);
+        if (end.x_px - start.x_px).abs() >= MIN_DRAG_PX {
+            let from = series.at(start.point.min(end.point));
+            let to = series.at(start.point.max(end.point) + 1);
+            let range = axis.window.between(from, to);
             navigate(
                 &axis.url(&range),
                 NavigateOptions { scroll: false, ..NavigateOptions::default() },
             );
         } else if is_selectable {
-            navigate(&axis.url(&axis.window.select(series.at(end))), NavigateOptions::default());
+            let selection = axis.window.select(series.at(end.point));
+            navigate(&axis.url(&selection), NavigateOptions::default());
         }
     };
     view! {
@@ -151,10 +161,12 @@ pub fn Plot(
     }
 }
 
-/// Returns the point and the pixel under the pointer.
-fn locate(event: &MouseEvent, points: usize) -> (usize, i32) {
+/// Returns the pointer's position in a plot of `points` points.
+fn locate(event: &MouseEvent, points: usize) -> Position {
     let width = event_target::<Element>(event).client_width().max(1) as usize;
-    ((event.offset_x().max(0) as usize * points / width).min(points - 1), event.offset_x())
+    let x_px = event.offset_x();
+    let point = x_px.max(0) as usize * points / width;
+    Position { point: point.min(points - 1), x_px }
 }
 
 /// Builds a path across the whole height of a plot.
@@ -172,29 +184,21 @@ pub fn time_labels(window: &TimeWindow, intervals: i64) -> AnyView {
     view! { <div class="axis">{(0..=intervals).map(label).collect_view()}</div> }.into_any()
 }
 
-/// A low plot for pages without charts. `periods` holds the CSS class, start and end of each row of
-/// the page.
+/// The time that a row of a page covers.
+pub struct Period {
+    /// The CSS class of its bar.
+    pub class: &'static str,
+    pub from: Timestamp,
+    pub to: Timestamp,
+}
+
+/// A low plot for pages without charts, with a period for each row of the page.
 #[component]
-pub fn TimeStrip(
-    axis: TimeAxis,
-    label: &'static str,
-    periods: Vec<(&'static str, Timestamp, Timestamp)>,
-) -> impl IntoView {
-    let series = axis.window.series();
-    let path = |class: &str| {
-        let own: Vec<_> = periods.iter().filter(|period| period.0 == class).collect();
-        let is_covered = |point: &usize| {
-            own.iter().any(|(_, from, to)| *from < series.at(point + 1) && series.at(*point) <= *to)
-        };
-        (
-            class.to_owned(),
-            (0..series.points)
-                .filter(is_covered)
-                .map(|point| format!("M{point} 50h1"))
-                .collect::<String>(),
-        )
-    };
-    let paths = Vec::from(["p-info", "p-warn", "p-down"].map(path));
+pub fn TimeStrip(axis: TimeAxis, label: &'static str, periods: Vec<Period>) -> impl IntoView {
+    let paths: Vec<_> = ["p-info", "p-warn", "p-down"]
+        .into_iter()
+        .map(|class| (class.to_owned(), period_path(&axis.window, &periods, class)))
+        .collect();
     let labels = time_labels(&axis.window, 4);
     view! {
         <div class="time-strip">
@@ -206,4 +210,18 @@ pub fn TimeStrip(
             {labels}
         </div>
     }
+}
+
+/// Builds a bar across the points that the periods of this class cover.
+fn period_path(window: &TimeWindow, periods: &[Period], class: &str) -> String {
+    let series = window.series();
+    let own: Vec<_> = periods.iter().filter(|period| period.class == class).collect();
+    let mut path = String::new();
+    for point in 0..series.points {
+        let (start, end) = (series.at(point), series.at(point + 1));
+        if own.iter().any(|period| period.from < end && start <= period.to) {
+            path += &format!("M{point} 50h1");
+        }
+    }
+    path
 }

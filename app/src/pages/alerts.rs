@@ -36,7 +36,7 @@ use self::{
 };
 use crate::{
     adaptations::{erased, reactive},
-    components::{PageTitle, TimeAxis, TimeBar, TimeInput, TimeStrip},
+    components::{PageTitle, Period, TimeAxis, TimeBar, TimeInput, TimeStrip},
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_form_error, use_interval, use_query},
@@ -229,7 +229,7 @@ fn empty(query: &AlertQuery) -> AnyView {
 fn strip(state: &ListState, page: &AlertsPage) -> AnyView {
     let period = |alert: &Alert| {
         let class = if alert.rule.severity() == Severity::Critical { "p-down" } else { "p-warn" };
-        (class, alert.since, alert.resolved_at.unwrap_or(page.window.now))
+        Period { class, from: alert.since, to: alert.resolved_at.unwrap_or(page.window.now) }
     };
     let groups = page.resolved.iter().chain([&page.firing]).flat_map(|list| &list.groups);
     let periods: Vec<_> =

@@ -79,7 +79,7 @@ fn MethodChoice(
     methods: Vec<RestartMethod>,
 ) -> impl IntoView {
     let text = &messages().restart;
-    let selected = describe(by, driver).0;
+    let (selected, _) = describe(by, driver);
     (methods.len() > 1).then(|| {
         let cards = methods
             .into_iter()

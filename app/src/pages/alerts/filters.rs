@@ -14,8 +14,20 @@ use crate::{
 };
 
 type QueryField = fn(&mut AlertQuery) -> &mut String;
-/// The value, the label and the number of firing alerts, if known.
-type FacetChoice = (&'static str, &'static str, Option<usize>);
+
+#[derive(Clone, Copy)]
+struct FacetChoice {
+    value: &'static str,
+    label: &'static str,
+    /// The number of firing alerts, if known.
+    count: Option<usize>,
+}
+
+impl FacetChoice {
+    const fn uncounted(value: &'static str, label: &'static str) -> Self {
+        Self { value, label, count: None }
+    }
+}
 
 pub(super) fn filters(state: &ListState, rules: &[(Rule, usize)]) -> AnyView {
     let text = &messages().alerts;
@@ -40,15 +52,20 @@ pub(super) fn filters(state: &ListState, rules: &[(Rule, usize)]) -> AnyView {
         }
     });
     let severities = [Severity::Critical, Severity::Warning]
-        .map(|severity| (severity.into_str(), (text.severity)(severity), None));
+        .map(|severity| FacetChoice::uncounted(severity.into_str(), (text.severity)(severity)));
     let states = [
-        (OPEN, text.states.open),
-        (ACKNOWLEDGED, text.states.acknowledged),
-        (MUTED, text.states.muted),
-    ]
-    .map(|(key, label)| (key, label, None));
-    let rules: Vec<FacetChoice> =
-        rules.iter().map(|(rule, count)| (rule.key(), (text.rule)(*rule), Some(*count))).collect();
+        FacetChoice::uncounted(OPEN, text.states.open),
+        FacetChoice::uncounted(ACKNOWLEDGED, text.states.acknowledged),
+        FacetChoice::uncounted(MUTED, text.states.muted),
+    ];
+    let rules: Vec<FacetChoice> = rules
+        .iter()
+        .map(|(rule, count)| FacetChoice {
+            value: rule.key(),
+            label: (text.rule)(*rule),
+            count: Some(*count),
+        })
+        .collect();
     let facets = vec![
         facet(state, text.facets.severity, |query| &mut query.severity, &severities),
         facet(state, text.facets.state, |query| &mut query.state, &states),
@@ -100,9 +117,9 @@ fn facet(
     let selected = field(&mut state.query.clone()).clone();
     let label = choices
         .iter()
-        .find(|choice| choice.0 == selected)
-        .map_or(selected.as_str(), |choice| choice.1);
-    let link = |(value, label, count): FacetChoice| {
+        .find(|choice| choice.value == selected)
+        .map_or(selected.as_str(), |choice| choice.label);
+    let link = |FacetChoice { value, label, count }: FacetChoice| {
         view! {
             <a
                 href=url_with(state, field, value)
@@ -113,7 +130,7 @@ fn facet(
             </a>
         }
     };
-    let links = std::iter::once(("", text.any, None))
+    let links = std::iter::once(FacetChoice::uncounted("", text.any))
         .chain(choices.iter().copied())
         .map(link)
         .collect_view();

@@ -72,11 +72,12 @@ fn alert_group(state: &ListState, group: &AlertGroup, grouping: Grouping) -> Opt
     let mut causes: Vec<Cause<'_>> = Vec::new();
     for (row, myid) in &group.rows {
         let (fact, advice) = explain(&row.alert, *myid, window.now);
-        let advice =
-            (grouping == Grouping::Rule && row.alert.resolved_at.is_none()).then_some(advice);
+        let shows_advice = grouping == Grouping::Rule && row.alert.resolved_at.is_none();
+        let advice = shows_advice.then_some(advice);
+        let row = CauseRow { row, myid: *myid, fact };
         match causes.iter_mut().find(|cause| cause.advice == advice) {
-            Some(cause) => cause.rows.push((row, *myid, fact)),
-            None => causes.push(Cause { advice, rows: vec![(row, *myid, fact)] }),
+            Some(cause) => cause.rows.push(row),
+            None => causes.push(Cause { advice, rows: vec![row] }),
         }
     }
     let causes = causes.into_iter().map(|cause| cause.render(state, grouping)).collect_view();
@@ -91,18 +92,26 @@ fn alert_group(state: &ListState, group: &AlertGroup, grouping: Grouping) -> Opt
     }))
 }
 
-/// The alerts of a group that have the same advice, each with its member and its fact.
+/// The alerts of a group that have the same advice.
 struct Cause<'a> {
     advice: Option<String>,
-    rows: Vec<(&'a AlertRow, Option<MyId>, String)>,
+    rows: Vec<CauseRow<'a>>,
+}
+
+struct CauseRow<'a> {
+    row: &'a AlertRow,
+    myid: Option<MyId>,
+    fact: String,
 }
 
 impl Cause<'_> {
     fn render(self, state: &ListState, grouping: Grouping) -> AnyView {
         let is_shared =
-            self.rows.len() > 1 && self.rows.windows(2).all(|pair| pair[0].2 == pair[1].2);
-        let fact =
-            self.rows.first().map(|row| row.2.clone()).filter(|fact| is_shared && !fact.is_empty());
+            self.rows.len() > 1 && self.rows.windows(2).all(|pair| pair[0].fact == pair[1].fact);
+        let fact = match self.rows.first() {
+            Some(first) if is_shared && !first.fact.is_empty() => Some(first.fact.clone()),
+            _ => None,
+        };
         let advice = self
             .advice
             .map(|advice| punctuation().join(&[messages().finding.advice_label, &advice]));
@@ -111,7 +120,7 @@ impl Cause<'_> {
             .chain(advice)
             .map(|sentence| view! { <p class="soft">{sentence}</p> })
             .collect_view();
-        let rows = self.rows.into_iter().map(|(row, myid, fact)| {
+        let rows = self.rows.into_iter().map(|CauseRow { row, myid, fact }| {
             alert_row(state, row, grouping, myid, (!is_shared).then_some(fact))
         });
         erased(view! {

@@ -17,7 +17,8 @@ use menagerie_view::{
 use crate::{
     adaptations::reactive,
     components::{
-        LogLine, PageTitle, TimeAxis, TimeBar, TimeInput, TimeStrip, form_target, zoned_time,
+        LogLine, PageTitle, Period, TimeAxis, TimeBar, TimeInput, TimeStrip, form_target,
+        zoned_time,
     },
     i18n::messages,
     server_fns,
@@ -140,16 +141,17 @@ fn strip(axis: &TimeAxis, page: &LogPage) -> AnyView {
     if axis.window.is_live() && axis.window.to < page.read_at {
         Arc::make_mut(&mut axis.window).to = page.read_at;
     }
-    let period = |entry: &LogEntry| {
-        let class = match entry.level {
-            LogLevel::Error => "p-down",
-            LogLevel::Warn => "p-warn",
-            LogLevel::Info | LogLevel::Debug => "p-info",
-        };
-        (class, entry.at(), entry.at())
-    };
-    let periods: Vec<_> = page.entries.iter().map(period).collect();
+    let periods: Vec<_> = page.entries.iter().map(entry_period).collect();
     view! { <TimeStrip axis label=messages().logs.listed periods /> }.into_any()
+}
+
+fn entry_period(entry: &LogEntry) -> Period {
+    let class = match entry.level {
+        LogLevel::Error => "p-down",
+        LogLevel::Warn => "p-warn",
+        LogLevel::Info | LogLevel::Debug => "p-info",
+    };
+    Period { class, from: entry.at(), to: entry.at() }
 }
 
 /// A toggle that polls for new entries while it is on. It is hidden without scripts.

@@ -82,9 +82,11 @@ fn incident_row(
             </a>
         }
     });
-    let is_open = toggled.with_untracked(|toggled| {
-        toggled.iter().rfind(|(key, _)| *key == began).map_or(ended.is_none(), |last| last.1)
-    });
+    let is_open =
+        toggled.with_untracked(|toggled| match toggled.iter().rfind(|(key, _)| *key == began) {
+            Some((_, was_opened)) => *was_opened,
+            None => ended.is_none(),
+        });
     let remember = move |details: Element| {
         toggled.update(|toggled| toggled.push((began, details.has_attribute("open"))))
     };

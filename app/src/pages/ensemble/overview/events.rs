@@ -16,19 +16,29 @@ const MAX_VISIBLE_EVENTS: usize = 8;
 /// How long probes may still fail after the members have begun to serve.
 const PROBE_DELAY_MS: i64 = 30_000;
 
+#[derive(Default)]
+struct SplitEvents<'a> {
+    visible: Vec<&'a KubeEvent>,
+    collapsed: Vec<&'a KubeEvent>,
+}
+
 /// Splits the events into visible and collapsed ones. Probes fail during every start, so those are
 /// collapsed once all members serve.
-fn split_events(status: &EnsembleStatus) -> (Vec<&KubeEvent>, Vec<&KubeEvent>) {
+fn split_events(status: &EnsembleStatus) -> SplitEvents<'_> {
     let has_started = status.members.iter().all(|member| member.state.is_serving());
-    let mut visible = 0;
-    status.events.iter().map(AsRef::as_ref).partition(|event: &&KubeEvent| {
+    let mut split = SplitEvents::default();
+    for event in &status.events {
+        let event: &KubeEvent = event.as_ref();
         let is_probe = event.reason == "Unhealthy" && !event.message.starts_with("Liveness");
-        if has_started && is_probe && event.at <= status.since.plus_ms(PROBE_DELAY_MS) {
-            return false;
+        let is_from_start =
+            has_started && is_probe && event.at <= status.since.plus_ms(PROBE_DELAY_MS);
+        if is_from_start || split.visible.len() >= MAX_VISIBLE_EVENTS {
+            split.collapsed.push(event);
+        } else {
+            split.visible.push(event);
         }
-        visible += 1;
-        visible <= MAX_VISIBLE_EVENTS
-    })
+    }
+    split
 }
 
 /// Recent Kubernetes events about the ensemble's objects, with their original messages.
@@ -45,7 +55,7 @@ pub fn Events(state: PageState) -> impl IntoView {
             }),
             _ => Either::Right(
                 split_events(&page.status)
-                    .0
+                    .visible
                     .into_iter()
                     .map(|event| event_row(event, page.now))
                     .collect::<Vec<_>>(),
@@ -55,7 +65,7 @@ pub fn Events(state: PageState) -> impl IntoView {
     let older = reactive(move || {
         state.with(|page| {
             let rows: Vec<_> = split_events(&page.status)
-                .1
+                .collapsed
                 .into_iter()
                 .map(|event| event_row(event, page.now))
                 .collect();
@@ -89,12 +99,9 @@ fn event_row(event: &KubeEvent, now: Timestamp) -> impl IntoView + use<> {
     } else {
         Either::Right(view! { <Icon name=IconName::Info /> })
     };
+    let tone = event.warning.then_some("warn");
     view! {
-        <li data-s=event
-            .warning
-            .then_some(
-                "warn",
-            )>
+        <li data-s=tone>
             {mark} <p>
                 <strong>{event.reason.clone()}</strong>
                 " "

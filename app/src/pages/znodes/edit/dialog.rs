@@ -50,6 +50,13 @@ pub struct Subject {
     pub draft: Option<Draft>,
 }
 
+/// The numbers of finished and of all requests.
+#[derive(Clone, Copy)]
+struct Progress {
+    done: usize,
+    all: usize,
+}
+
 /// The user can close the dialog at any time, which disposes of all this. After an `await`, use
 /// only the `try_` methods.
 #[derive(Clone, Copy)]
@@ -63,8 +70,8 @@ struct Dialog {
     /// The new confirmation after a concurrent change, for any action but a write.
     stale: RwSignal<Option<ViewFn>>,
     failure: RwSignal<Option<Failure>>,
-    /// The numbers of finished and of all requests, while there are any to wait for.
-    progress: RwSignal<Option<(usize, usize)>>,
+    /// Set while there are requests to wait for.
+    progress: RwSignal<Option<Progress>>,
     outcome: StoredValue<Outcome>,
 }
 
@@ -96,7 +103,7 @@ fn render(editing: Editing, subject: Subject) -> AnyView {
         spawn_local(dialog.load());
     });
     let is_loaded = Memo::new(move |_| dialog.pages.with(|pages| !pages.is_empty()));
-    let progress = move |(done, all): (usize, usize)| {
+    let progress = move |Progress { done, all }: Progress| {
         let value = (done > 0).then(|| done.to_string());
         view! { <progress aria-label=text.progress max=all.to_string() value=value></progress> }
     };
@@ -162,7 +169,7 @@ impl Dialog {
     }
 
     /// Returns whether the dialog is still open.
-    fn set_progress(self, progress: Option<(usize, usize)>) -> bool {
+    fn set_progress(self, progress: Option<Progress>) -> bool {
         self.progress.try_set(progress).is_none()
     }
 
@@ -186,7 +193,7 @@ impl Dialog {
         let mut pages = Vec::new();
         let mut missing = None;
         for (index, path) in subject.paths.iter().enumerate() {
-            if !self.set_progress(Some((index, subject.paths.len()))) {
+            if !self.set_progress(Some(Progress { done: index, all: subject.paths.len() })) {
                 break;
             }
             match preview(&subject.name, subject.action, path).await {
@@ -277,7 +284,7 @@ impl Dialog {
             self.pages.get_untracked().iter().enumerate().map(prepare).collect();
         let Ok(posts) = posts else { return self.failure.set(Some(AppError::BadRequest.into())) };
         self.failure.set(None);
-        self.progress.set(Some((0, posts.len())));
+        self.progress.set(Some(Progress { done: 0, all: posts.len() }));
         spawn_local(self.send(subject, posts, self.outcome.get_value()));
     }
 
@@ -299,7 +306,7 @@ impl Dialog {
                 }
             }
             done += 1;
-            if !self.set_progress(Some((done, all))) {
+            if !self.set_progress(Some(Progress { done, all })) {
                 break;
             }
         }
