@@ -63,7 +63,8 @@ fn parse(markdown: &str) -> Vec<Event<'_>> {
         if let Event::Start(Tag::Heading { id, .. }) = event {
             let name = anchor(&heading_text(following));
             let count = counts.entry(name.clone()).or_default();
-            *id = Some(CowStr::from(if *count == 0 { name } else { format!("{name}-{count}") }));
+            let unique = if *count == 0 { name } else { format!("{name}-{count}") };
+            *id = Some(CowStr::from(unique));
             *count += 1;
         }
         rest = following;

@@ -56,8 +56,8 @@ fn return_url(headers: &HeaderMap) -> String {
     let path = routes::strip_base(&path);
     // The sign-in page also has the switch, but the check for redirects after sign-in would reject
     // it.
-    routes::from_path(if path.starts_with("/login") { path } else { safe_redirect_path(path) })
-        .to_string()
+    let path = if path.starts_with("/login") { path } else { safe_redirect_path(path) };
+    routes::from_path(path).to_string()
 }
 
 fn referring_path(headers: &HeaderMap) -> Option<String> {

@@ -81,8 +81,9 @@ pub(crate) async fn change_znode(
         let mut edited = form.clone();
         // A dialog takes a newer version once it has shown the other change. An ACL for a whole
         // subtree applies as it was entered.
-        if original.get("version").is_some_and(|version| version != form.version) && !form.recursive
-        {
+        let has_newer_version =
+            original.get("version").is_some_and(|version| version != form.version);
+        if has_newer_version && !form.recursive {
             let blank = ZnodeForm { path: form.path.clone(), ..ZnodeForm::default() };
             let current = Box::pin(
                 state.services.znodes().plan_znode_change(&cx, &name, action, blank, None),
@@ -117,8 +118,8 @@ pub(crate) async fn change_znode(
             let cause = RejectionCause::of(&error, &form.path);
             // A dialog keeps its input, and needs the current values to go on. A write gets them
             // with its conflict.
-            let refusal =
-                (cause != RejectionCause::Stale || action == ZnodeAction::Write).then_some(&error);
+            let needs_current = cause == RejectionCause::Stale && action != ZnodeAction::Write;
+            let refusal = if needs_current { None } else { Some(&error) };
             let page = state
                 .services
                 .znodes()

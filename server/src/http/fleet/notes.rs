@@ -88,10 +88,8 @@ pub(crate) async fn bookmark_znode(
     let path = form_field(&pairs, "path");
     let removed = form_field(&pairs, "remove");
     let is_set = removed.is_empty();
-    let result = services
-        .znodes()
-        .bookmark_znode(&cx, &name, if is_set { &path } else { &removed }, is_set)
-        .await;
+    let bookmark = if is_set { &path } else { &removed };
+    let result = services.znodes().bookmark_znode(&cx, &name, bookmark, is_set).await;
     if result.is_ok() && checkbox::is_checked(&form_field(&pairs, "background")) {
         return StatusCode::NO_CONTENT.into_response();
     }

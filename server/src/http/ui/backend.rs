@@ -111,8 +111,11 @@ use menagerie_view::{
 };
 use tokio::time::sleep;
 
-use crate::http::znodes::import::preview_bring_back;
-use crate::http::{help, self_service::SubmittedPage, znodes::RejectedForm};
+use crate::http::{
+    help,
+    self_service::SubmittedPage,
+    znodes::{RejectedForm, import::preview_bring_back},
+};
 
 /// Retry count and delay for a page that shows a new secret.
 const MAX_RETRIES: u8 = 5;
@@ -158,6 +161,21 @@ impl UserBackend {
     }
 }
 
+/// Returns where the explorer's path field leads, unless it holds a plain path. It also accepts
+/// text that contains a path, and search text.
+fn redirect_for_path(name: &EnsembleName, input: &str) -> Option<routes::Href> {
+    let entered = ZnodePath::or_root(input);
+    match extract_path(entered) {
+        Some(path) if path.as_str() == entered => None,
+        Some(path) => Some(routes::znode(name, path.as_str())),
+        None if input.starts_with('/') => None,
+        None => {
+            let search = FindQuery { text: input.to_owned(), ..FindQuery::default() };
+            Some(routes::find_znodes(name, &search))
+        }
+    }
+}
+
 #[async_trait]
 impl Backend for UserBackend {
     async fn get_viewer(&self) -> Result<Viewer, AppError> {
@@ -181,17 +199,7 @@ impl Backend for UserBackend {
         query: ZnodeQuery,
         options: ExplorerOptions,
     ) -> Result<ExplorerPage, AppError> {
-        // The path field also accepts text that contains a path, and search text.
-        let redirect = match extract_path(ZnodePath::or_root(&query.path)) {
-            Some(path) => (path.as_str() != ZnodePath::or_root(&query.path))
-                .then(|| routes::znode(&name, path.as_str())),
-            None if query.path.starts_with('/') => None,
-            None => Some(routes::find_znodes(
-                &name,
-                &FindQuery { text: query.path.clone(), ..FindQuery::default() },
-            )),
-        };
-        if let Some(url) = redirect {
+        if let Some(url) = redirect_for_path(&name, &query.path) {
             leptos_axum::redirect(&url.to_string());
             return Err(AppError::NoPage);
         }

@@ -39,11 +39,11 @@ pub(super) async fn read_form(request: Request) -> Result<PostedForm> {
 /// Returns the text fields by name, and the uploaded file if there is one.
 async fn read_fields(mut request: Request) -> Result<(HashMap<String, String>, Option<Vec<u8>>)> {
     // A form without a file may be URL-encoded.
-    if request
+    let is_url_encoded = request
         .headers()
         .get(header::CONTENT_TYPE)
-        .is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded"))
-    {
+        .is_some_and(|kind| kind.as_bytes().starts_with(b"application/x-www-form-urlencoded"));
+    if is_url_encoded {
         DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT).apply(&mut request);
         let form = Form::from_request(request, &()).await;
         return form
@@ -53,9 +53,9 @@ async fn read_fields(mut request: Request) -> Result<(HashMap<String, String>, O
     let mut fields = HashMap::new();
     let mut file = None;
     let parts = multipart::parts(request).await?;
-    if parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum::<usize>()
-        > ZNODE_FIELDS_LIMIT
-    {
+    let text_bytes: usize =
+        parts.iter().filter(|part| part.name != "file").map(|part| part.bytes.len()).sum();
+    if text_bytes > ZNODE_FIELDS_LIMIT {
         return Err(multipart::form_error(413));
     }
     for multipart::Part { name, has_file_name, bytes } in parts {
