@@ -139,7 +139,10 @@ impl Messages {
                 String::new(),
             ),
         };
-        (fact, if advice.is_empty() { (text.advice)(alert.rule).to_owned() } else { advice })
+        if advice.is_empty() {
+            return (fact, (text.advice)(alert.rule).to_owned());
+        }
+        (fact, advice)
     }
 
     /// Describes the condition under which a rule fires.

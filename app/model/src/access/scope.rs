@@ -170,7 +170,13 @@ impl FromStr for Scope {
 }
 
 fn narrower<'a, T>(left: &'a T, right: &'a T, contains: impl Fn(&T, &T) -> bool) -> Option<&'a T> {
-    if contains(left, right) { Some(right) } else { contains(right, left).then_some(left) }
+    if contains(left, right) {
+        Some(right)
+    } else if contains(right, left) {
+        Some(left)
+    } else {
+        None
+    }
 }
 
 fn is_valid_name(part: &str) -> bool {

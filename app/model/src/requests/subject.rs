@@ -126,7 +126,8 @@ impl Subject {
             Self::Direct(change) => (!change.is_permitted(rights)).then(|| change.verb()),
             Self::Role(_) => None,
             Self::Bulk(bulk) => {
-                Some(bulk.action.descriptor().verb).filter(|verb| !bulk.is_granted(rights, *verb))
+                let verb = bulk.action.descriptor().verb;
+                (!bulk.is_granted(rights, verb)).then_some(verb)
             }
         }
     }

@@ -46,10 +46,10 @@ impl Resource {
                 let exact = BYTE_UNITS
                     .iter()
                     .filter(|(_, size)| amount > 0 && amount.is_multiple_of(*size));
-                exact.max_by_key(|(_, size)| *size).map_or_else(
-                    || amount.to_string(),
-                    |(unit, size)| format!("{}{unit}", amount / size),
-                )
+                match exact.max_by_key(|(_, size)| *size) {
+                    Some((unit, size)) => format!("{}{unit}", amount / size),
+                    None => amount.to_string(),
+                }
             }
         }
     }

@@ -88,7 +88,9 @@ fn entry_error(field: PolicyField, entry: &str) -> Option<FieldError> {
         Some(PolicyError::ControlCharacter.into())
     } else if field == PolicyField::Versions && !is_version(entry) {
         Some(PolicyError::NotAVersion { value: excerpt(entry) }.into())
-    } else if let Some(key) = field.pod_key().filter(|key| key.grants_rights()) {
+    } else if let Some(key) = field.pod_key()
+        && key.grants_rights()
+    {
         check_value(key, PodTemplateSource::StatefulSet, entry).err()
     } else if field.pod_key().is_some_and(|key| !is_pattern(key, entry)) {
         Some(PolicyError::NotAPattern { value: excerpt(entry) }.into())

@@ -64,9 +64,8 @@ impl Toleration {
         };
         let key = match key {
             "*" => None,
-            key => {
-                Some(key).filter(|key| is_qualified_name(key)).map(|key| Some(key.to_owned()))?
-            }
+            key if is_qualified_name(key) => Some(key.to_owned()),
+            _ => return None,
         };
         let has_valid_value = value.is_none_or(|value| key.is_some() && is_label_value(value));
         let has_valid_duration = seconds.is_none() || effect == Some(TolerationEffect::NoExecute);

@@ -212,16 +212,14 @@ fn keeps_key(key: PodKey, line: &str, after: &str) -> bool {
 /// that changes.
 fn heap_error(changes: &[PodChange], current: &PodValues) -> Option<InvalidField> {
     let changed = |key: PodKey| changes.iter().find(|change| change.key == key);
-    let value_after = |key: PodKey| {
-        changed(key)
-            .map_or_else(|| current.get(&key), |change| change.after.as_ref())
-            .map(String::as_str)
+    let value_after = |key: PodKey| match changed(key) {
+        Some(change) => change.after.as_deref(),
+        None => current.get(&key).map(String::as_str),
     };
-    let field = if changed(PodKey::HeapMb).is_some() { PodKey::HeapMb } else { PodKey::Memory };
-    let error = changed(field).and_then(|_| {
-        value::check_heap_fits(value_after(PodKey::Memory), value_after(PodKey::HeapMb)).err()
-    });
-    error.map(|error| InvalidField { field: Field::Pod(field), error })
+    let field = [PodKey::HeapMb, PodKey::Memory].into_iter().find(|key| changed(*key).is_some())?;
+    let error =
+        value::check_heap_fits(value_after(PodKey::Memory), value_after(PodKey::HeapMb)).err()?;
+    Some(InvalidField { field: Field::Pod(field), error })
 }
 
 /// Returns the change with which an untouched limit follows a request that exceeds it.
