@@ -122,7 +122,8 @@ fn parts_to_preload(path: &str) -> Vec<String> {
             "split_problems".into(),
             "shared_explorer".into(),
         ]);
-        files.push(if path.ends_with("/znodes") { "split_znodes" } else { "shared_others" }.into());
+        let page = if path.ends_with("/znodes") { "split_znodes" } else { "shared_others" };
+        files.push(page.into());
     }
     if path.strip_prefix("/ensembles/").is_some_and(|name| name.contains('/')) {
         files.push("split_ensemble".into());

@@ -110,7 +110,13 @@ fn is_changed(row: &RuleRow) -> bool {
 
 fn state_label(row: &RuleRow) -> Option<&'static str> {
     let labels = &messages().alert_rules;
-    if row.effective.is_off { Some(labels.off) } else { is_changed(row).then_some(labels.changed) }
+    if row.effective.is_off {
+        Some(labels.off)
+    } else if is_changed(row) {
+        Some(labels.changed)
+    } else {
+        None
+    }
 }
 
 fn group_title(rule: Rule) -> &'static str {

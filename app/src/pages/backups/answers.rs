@@ -64,10 +64,9 @@ fn next_step(page: &BackupsPage) -> Option<AnyView> {
     if !coverage.has_storage {
         return Some(help_link("backups/portable.md#storage", text.set_up_storage));
     }
-    if coverage.may_read_files == Some(false)
-        && !coverage.lacks_pods
-        && (coverage.wants_logs() || (coverage.requested().is_some() && !coverage.kinds().any()))
-    {
+    let gets_nothing = coverage.requested().is_some() && !coverage.kinds().any();
+    let needs_files = coverage.wants_logs() || gets_nothing;
+    if needs_files && coverage.may_read_files == Some(false) && !coverage.lacks_pods {
         return Some(help_link("backups/exact.md#turn-them-on", text.grant_files));
     }
     if !page.can_manage || page.is_busy() {

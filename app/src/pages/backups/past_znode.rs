@@ -90,10 +90,10 @@ fn body(page: &PastPage) -> AnyView {
     let text = &messages().exact_backups;
     let title = escape_invisible(page.path.as_str());
     let note = format!("{} · zxid {}", page.at.format_utc(), page.zxid);
-    let current = page
-        .version
-        .as_ref()
-        .map_or_else(|| erased(view! { <p class="soft">{text.absent}</p> }), version);
+    let current = match &page.version {
+        Some(current) => version(current),
+        None => erased(view! { <p class="soft">{text.absent}</p> }),
+    };
     let export = page.can_export.then(|| subtree_actions(page));
     let comparison = page.comparison.as_ref().map(comparison_view);
     let children = children(page);
@@ -189,7 +189,7 @@ fn comparison_view(comparison: &PastComparison) -> AnyView {
 fn version(version: &PastVersion) -> AnyView {
     let shown = match &version.data {
         PastData::Text { start: shown, .. } | PastData::Binary { hex: shown, .. } => {
-            Some(shown.clone()).filter(|shown| !shown.is_empty())
+            (!shown.is_empty()).then(|| shown.clone())
         }
         PastData::Null | PastData::Hidden => None,
     };
@@ -236,36 +236,38 @@ fn children(page: &PastPage) -> Option<AnyView> {
 
 fn series(page: &PastPage) -> Option<AnyView> {
     let text = &messages().exact_backups;
-    let row = |series: &ChangeSeries| {
-        let (point, backup) = (series.before.to_string(), page.backup_at.rfc3339());
-        let choice = RestoreChoice {
-            point,
-            backup,
-            one_path: page.path.parent().is_some(),
-            path: page.path.to_string(),
-            ..RestoreChoice::default()
-        };
-        let restore = routes::choose_restore(&page.ensemble, &choice).to_string();
-        let detail = format!(" · {}", series.began_at.format_utc());
-        erased(view! {
-            <li class="row">
-                <p>
-                    {(text.series)(series, &client_name(page, &series.session))}
-                    <span class="dim">{detail}</span>
-                </p>
-                <a class="btn s" href=restore>
-                    {text.restore_before}
-                </a>
-            </li>
-        })
-    };
-    let rows: Vec<AnyView> = page.series.iter().map(row).collect();
+    let rows: Vec<AnyView> = page.series.iter().map(|series| series_row(page, series)).collect();
     (!rows.is_empty()).then(|| {
         erased(view! {
             <Panel id="series" title=text.series_title>
                 <ul>{rows}</ul>
             </Panel>
         })
+    })
+}
+
+fn series_row(page: &PastPage, series: &ChangeSeries) -> AnyView {
+    let text = &messages().exact_backups;
+    let (point, backup) = (series.before.to_string(), page.backup_at.rfc3339());
+    let choice = RestoreChoice {
+        point,
+        backup,
+        one_path: page.path.parent().is_some(),
+        path: page.path.to_string(),
+        ..RestoreChoice::default()
+    };
+    let restore = routes::choose_restore(&page.ensemble, &choice).to_string();
+    let detail = format!(" · {}", series.began_at.format_utc());
+    erased(view! {
+        <li class="row">
+            <p>
+                {(text.series)(series, &client_name(page, &series.session))}
+                <span class="dim">{detail}</span>
+            </p>
+            <a class="btn s" href=restore>
+                {text.restore_before}
+            </a>
+        </li>
     })
 }
 

@@ -53,8 +53,8 @@ fn row(page: &BackupsPage, rehearsal: &Rehearsal) -> AnyView {
         }
         None => state_badge(&BackupState::Running, true),
     };
-    let is_stuck = rehearsal.has_leftovers
-        || rehearsal.delay.is_some() && (rehearsal.proof.is_some() || rehearsal.has_failed());
+    let has_result = rehearsal.proof.is_some() || rehearsal.has_failed();
+    let is_stuck = rehearsal.has_leftovers || (rehearsal.delay.is_some() && has_result);
     let notes = [
         rehearsal.proof.map(|proof| {
             (text.proof)(proof.point, &(messages().time.duration)(proof.duration_ms / 1000 * 1000))

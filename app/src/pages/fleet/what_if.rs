@@ -200,7 +200,8 @@ fn domain_list(domains: &[FailureDomain], query: &WhatIfQuery, list: &ListQuery)
 
 fn location(domain: &FailureDomain) -> String {
     let text = &messages().what_if;
-    format!("{} · {}", if domain.is_zone { text.zone } else { text.node }, domain.cluster)
+    let kind = if domain.is_zone { text.zone } else { text.node };
+    format!("{kind} · {}", domain.cluster)
 }
 
 fn domain_row(domain: &FailureDomain, query: &WhatIfQuery, list: &ListQuery) -> AnyView {

@@ -110,8 +110,8 @@ fn filters(page: &RequestsPage, query: &RequestQuery) -> AnyView {
     let states = matches!(page.view, RequestView::Mine | RequestView::All).then(|| {
         let chips = RequestState::iter().map(|state| {
             let is_selected = query.state == state.into_str();
-            let href =
-                list_url(page.view, if is_selected { "" } else { state.into_str() }, &query.scope);
+            let toggled = if is_selected { "" } else { state.into_str() };
+            let href = list_url(page.view, toggled, &query.scope);
             view! {
                 <a class="chip" href=href aria-current=is_selected.then_some("true")>
                     {(text.state)(state)}

@@ -197,7 +197,9 @@ fn enlarge_switch(timeline: &PageState, name: &'static str) -> AnyView {
     let toggle = move |event: Event| {
         enlarged.update(|enlarged| {
             enlarged.retain(|other| *other != name);
-            enlarged.extend(event_target_checked(&event).then_some(name));
+            if event_target_checked(&event) {
+                enlarged.push(name);
+            }
         });
     };
     erased(view! {

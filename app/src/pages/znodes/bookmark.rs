@@ -82,7 +82,8 @@ pub fn submit_handler(explorer: Explorer) -> impl Fn(SubmitEvent) {
         let is_added = removed.is_none();
         let path = removed.unwrap_or_else(|| explorer.path.get_untracked());
         spawn_local(async move {
-            let is_saved = post(&url, if is_added { "path" } else { "remove" }, &path).await;
+            let field = if is_added { "path" } else { "remove" };
+            let is_saved = post(&url, field, &path).await;
             let Some(mut paths) = explorer.bookmarks.try_get_untracked().flatten() else { return };
             if is_saved {
                 paths.retain(|other| *other != path);

@@ -48,7 +48,9 @@ fn TablePanel(explorer: Explorer, path: ZnodePath, now: Timestamp) -> impl IntoV
     // Back and Forward change the filter too.
     Effect::new(move |previous: Option<String>| {
         let prefix = explorer.query.get().prefix;
-        if let Some(field) = field.get_untracked().filter(|field| previous == Some(field.value())) {
+        if let Some(field) = field.get_untracked()
+            && previous == Some(field.value())
+        {
             field.set_value(&prefix);
         }
         prefix

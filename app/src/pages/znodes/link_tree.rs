@@ -59,7 +59,9 @@ fn push_level(page: &ExplorerPage, prefix: &str, level: usize, lines: &mut Vec<L
         parent.children.iter().any(|child| parent.path.child(&child.name) == *path)
     };
     // Show the expanded child even if it is on another page of a long list.
-    if let Some(next) = page.levels.get(level + 1).filter(|next| !is_on_page(&next.path)) {
+    if let Some(next) = page.levels.get(level + 1)
+        && !is_on_page(&next.path)
+    {
         let ephemeral = matches!(
             &page.detail,
             ZnodeDetail::Found(znode) if znode.path == next.path && znode.stat.is_ephemeral()

@@ -84,40 +84,15 @@ pub fn StatPanel(stat: Stat, now: Timestamp) -> impl IntoView {
 #[component]
 pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl IntoView {
     let text = &messages().znodes;
-    let row = |label: &'static str,
-               used: Option<u64>,
-               [soft, hard]: [QuotaLimit; 2],
-               format_value: fn(u64) -> String| {
-        let used = used?;
-        let [soft, hard] = [soft, hard].map(|limit| quota.limits.get(&limit).copied());
-        let is_exceeded = soft.into_iter().chain(hard).any(|limit| used > limit);
-        Some(view! {
-            <dt>{label}</dt>
-            <dd>
-                {is_exceeded
-                    .then(|| {
-                        view! {
-                            <Mark shape=Shape::Warn />
-                            " "
-                        }
-                    })}
-                {(text
-                    .quota_used)(
-                    format_value(used),
-                    soft.map(format_value),
-                    hard.map(format_value),
-                )}
-            </dd>
-        })
-    };
-    let znodes = row(
-        text.quota_znodes,
-        quota.znodes,
-        [QuotaLimit::Znodes, QuotaLimit::HardZnodes],
-        thousands,
-    );
-    let bytes =
-        row(text.quota_bytes, quota.bytes, [QuotaLimit::Bytes, QuotaLimit::HardBytes], text.bytes);
+    let limit = |kind: QuotaLimit| quota.limits.get(&kind).copied();
+    let znodes = quota.znodes.map(|used| {
+        let (soft, hard) = (limit(QuotaLimit::Znodes), limit(QuotaLimit::HardZnodes));
+        quota_row(text.quota_znodes, used, soft, hard, thousands)
+    });
+    let bytes = quota.bytes.map(|used| {
+        let (soft, hard) = (limit(QuotaLimit::Bytes), limit(QuotaLimit::HardBytes));
+        quota_row(text.quota_bytes, used, soft, hard, text.bytes)
+    });
     let ancestor_link = (quota.path != path).then(|| {
         let href = routes::znode(&name, quota.path.as_str()).to_string();
         view! {
@@ -135,6 +110,31 @@ pub fn QuotaPanel(name: EnsembleName, path: ZnodePath, quota: Quota) -> impl Int
             </div>
             {ancestor_link}
         </Panel>
+    }
+}
+
+fn quota_row(
+    label: &'static str,
+    used: u64,
+    soft: Option<u64>,
+    hard: Option<u64>,
+    format_value: fn(u64) -> String,
+) -> impl IntoView {
+    let is_exceeded = soft.into_iter().chain(hard).any(|limit| used > limit);
+    let mark = is_exceeded.then(|| {
+        view! {
+            <Mark shape=Shape::Warn />
+            " "
+        }
+    });
+    let usage = (messages().znodes.quota_used)(
+        format_value(used),
+        soft.map(format_value),
+        hard.map(format_value),
+    );
+    view! {
+        <dt>{label}</dt>
+        <dd>{mark} {usage}</dd>
     }
 }
 

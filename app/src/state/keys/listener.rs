@@ -174,9 +174,12 @@ fn focus_row(offset: i32) -> bool {
         (0..rows.length()).filter_map(|i| rows.get(i)?.dyn_into().ok()).collect();
     let active = document().active_element();
     let index = rows.iter().position(|row| active.as_ref() == Some(row)).map(|index| index as i32);
-    let next = index.map_or(if offset > 0 { 0 } else { rows.len() as i32 - 1 }, |index| {
-        (index + offset).clamp(0, rows.len() as i32 - 1)
-    });
+    let last = rows.len() as i32 - 1;
+    let next = match index {
+        Some(index) => (index + offset).clamp(0, last),
+        None if offset > 0 => 0,
+        None => last,
+    };
     rows.get(next as usize)
         .and_then(|row| row.dyn_ref::<HtmlElement>())
         .is_some_and(|row| row.focus().is_ok())

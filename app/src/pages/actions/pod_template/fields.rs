@@ -33,29 +33,12 @@ const ROWS: u8 = 4;
 #[component]
 pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     let text = &messages().pod_template;
-    let group = |keys: &[PodKey]| keys.iter().filter_map(|key| field(&page, *key)).collect_view();
-    let resources = group(&RESOURCES);
-    let scheduling = group(&SCHEDULING);
-    let metadata = group(&METADATA);
-    let log = group(&LOG);
-    // Only some kinds of ensembles have these.
-    let optional = |id: &'static str, title: &'static str, keys: &[PodKey]| {
-        let fields = page.fields.iter().filter(|field| {
-            keys.contains(&field.key)
-                && field.read_only_reason != Some(ReadOnlyReason::NotOwnEnsemble)
-        });
-        let keys: Vec<PodKey> = fields.map(|field| field.key).collect();
-        let fields = group(&keys);
-        (!keys.is_empty()).then(|| {
-            view! {
-                <Panel id title>
-                    <div class="body g3">{fields}</div>
-                </Panel>
-            }
-        })
-    };
-    let identity = optional("identity", text.identity, &IDENTITY);
-    let probes = optional("probes", text.probes, &PROBES);
+    let resources = group(&page, &RESOURCES);
+    let scheduling = group(&page, &SCHEDULING);
+    let metadata = group(&page, &METADATA);
+    let log = group(&page, &LOG);
+    let identity = optional_panel(&page, "identity", text.identity, &IDENTITY);
+    let probes = optional_panel(&page, "probes", text.probes, &PROBES);
     view! {
         <Panel id="resources" title=text.resources note=text.resources_note>
             <div class="body g3">{resources}</div>
@@ -74,13 +57,42 @@ pub fn Fields(page: PodTemplatePage) -> impl IntoView {
     }
 }
 
+fn group(page: &PodTemplatePage, keys: &[PodKey]) -> Vec<AnyView> {
+    keys.iter().filter_map(|key| field(page, *key)).collect()
+}
+
+/// Renders a panel of fields that only some kinds of ensembles have.
+fn optional_panel(
+    page: &PodTemplatePage,
+    id: &'static str,
+    title: &'static str,
+    keys: &[PodKey],
+) -> Option<impl IntoView + use<>> {
+    let offered: Vec<PodKey> = page
+        .fields
+        .iter()
+        .filter(|field| keys.contains(&field.key))
+        .filter(|field| field.read_only_reason != Some(ReadOnlyReason::NotOwnEnsemble))
+        .map(|field| field.key)
+        .collect();
+    if offered.is_empty() {
+        return None;
+    }
+    let fields = group(page, &offered);
+    Some(view! {
+        <Panel id title>
+            <div class="body g3">{fields}</div>
+        </Panel>
+    })
+}
+
 /// Renders a field with the entered value, or else the current one. It is disabled if it can't be
 /// changed.
 fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
     let text = &messages().pod_template;
     let current: &CurrentPodField = page.fields.iter().find(|field| field.key == key)?;
     let current_value = current.value.clone().unwrap_or_default();
-    let value = page.form.value(key).map_or_else(|| current_value.clone(), str::to_owned);
+    let value = page.form.value(key).unwrap_or(&current_value).to_owned();
     let name = key.into_str();
     let label = (text.label)(key);
     let hint = (text.hint)(current);
@@ -100,10 +112,13 @@ fn field(page: &PodTemplatePage, key: PodKey) -> Option<AnyView> {
 
 /// Returns the options as choices, preceded by the current value if that isn't one of them.
 fn choices(key: PodKey, options: &[&'static str], current_value: &str) -> Vec<Choice> {
-    let unlisted = Some(current_value).filter(|current_value| !options.contains(current_value));
-    let choice = |value: &str| Choice {
-        value: value.to_owned(),
-        label: (messages().pod_template.choice)(key, value),
-    };
-    unlisted.into_iter().chain(options.iter().copied()).map(choice).collect()
+    let mut values: Vec<&str> = options.to_vec();
+    if !values.contains(&current_value) {
+        values.insert(0, current_value);
+    }
+    let label = messages().pod_template.choice;
+    values
+        .into_iter()
+        .map(|value| Choice { value: value.to_owned(), label: label(key, value) })
+        .collect()
 }

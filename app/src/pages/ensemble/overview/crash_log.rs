@@ -10,34 +10,52 @@ use crate::{adaptations::reactive, components::LogLine, i18n::messages, server_f
 
 const MAX_CRASH_LOG_LINES: usize = 6;
 
+/// A member's latest crash. The restarts and the reason only tell it from the previous one.
+#[derive(Clone, PartialEq)]
+struct Crash {
+    pod: String,
+    restarts: u32,
+    reason: Option<String>,
+}
+
+impl Crash {
+    fn of(member: &Member) -> Option<Self> {
+        let facts = member.facts.as_deref()?;
+        if facts.exit_code.is_none() || facts.terminating || member.state.is_serving() {
+            return None;
+        }
+        Some(Self {
+            pod: member.pod.clone(),
+            restarts: facts.restarts,
+            reason: facts.reason.clone(),
+        })
+    }
+}
+
 /// The log tail of the first crashed member. It reloads after each restart.
 ///
 /// The lines load after the page, so without scripts there is only a link.
 #[component]
 pub fn CrashLog(state: PageState) -> impl IntoView {
-    let crash = |member: &Member| {
-        let facts = member.facts.as_deref().filter(|facts| {
-            facts.exit_code.is_some() && !facts.terminating && !member.state.is_serving()
-        })?;
-        Some((member.pod.clone(), facts.restarts, facts.reason.clone()))
-    };
     let name = state.with_untracked(|page| page.status.name.clone());
     let crashed = Memo::new(move |_| {
         state.with(|page| {
-            if page.can_read_logs { page.status.members.iter().find_map(crash) } else { None }
+            if page.can_read_logs { page.status.members.iter().find_map(Crash::of) } else { None }
         })
     });
     let logs = RwSignal::new(None);
     let ensemble = name.clone();
     Effect::new(move |_| {
-        if let Some((pod, ..)) = crashed.get() {
+        if let Some(Crash { pod, .. }) = crashed.get() {
             let page =
                 server_fns::get_logs(ensemble.clone(), LogQuery { pod, ..LogQuery::default() });
             spawn_local(async move { drop(logs.try_set(page.await.ok())) });
         }
     });
     reactive(move || {
-        crashed.get().map(|(pod, ..)| logs.with(|page| crash_log_panel(&name, pod, page.as_ref())))
+        crashed
+            .get()
+            .map(|Crash { pod, .. }| logs.with(|page| crash_log_panel(&name, pod, page.as_ref())))
     })
 }
 

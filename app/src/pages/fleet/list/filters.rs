@@ -133,7 +133,9 @@ fn use_search(current: FleetQuery) -> impl Fn(String) + Clone + 'static {
 fn sync_with_url(field: NodeRef<leptos::html::Input>) {
     let query = use_query::<FleetQuery>();
     let set_field = move |q: &String, _: Option<&String>, _: Option<()>| {
-        if let Some(field) = field.get_untracked().filter(|field| field.value() != *q) {
+        if let Some(field) = field.get_untracked()
+            && field.value() != *q
+        {
             field.set_value(q);
         }
     };

@@ -142,7 +142,8 @@ fn SortHeader(sort: Sort, class: &'static str, query: FleetQuery) -> impl IntoVi
     };
     // The health column measures severity, so worst first is announced as descending.
     let is_descending = (dir == "desc") != (sort == Sort::Health);
-    let aria = is_current.then_some(if is_descending { "descending" } else { "ascending" });
+    let order = if is_descending { "descending" } else { "ascending" };
+    let aria = is_current.then_some(order);
     view! {
         <th scope="col" class=class aria-sort=aria>
             <a href=routes::fleet(&target).to_string() title=(text.column_hint)(sort)>

@@ -77,25 +77,26 @@ fn row(entries: Entries, index: usize, entry: RwSignal<Acl>) -> AnyView {
     if !schemes.contains(&initial.scheme) {
         schemes.push(initial.scheme.clone());
     }
-    let option = |scheme: String| {
-        let is_selected = scheme == initial.scheme;
-        view! { <option selected=is_selected>{scheme}</option> }
-    };
-    let options: Vec<_> = schemes.into_iter().map(option).collect();
-    let check_box = |(position, (_, label)): (usize, (&'static str, &'static str))| {
+    let options: Vec<_> = schemes
+        .into_iter()
+        .map(|scheme| {
+            let is_selected = scheme == initial.scheme;
+            view! { <option selected=is_selected>{scheme}</option> }
+        })
+        .collect();
+    let mut check_boxes = Vec::new();
+    for (position, (_, label)) in messages().znodes.permissions.into_iter().enumerate() {
         let is_granted = *permissions(&mut initial)[position];
         let toggle = move |event: Event| {
             entry.update(|entry| *permissions(entry)[position] = event_target_checked(&event))
         };
-        view! {
+        check_boxes.push(view! {
             <label class="check">
                 <input type="checkbox" checked=is_granted on:change=toggle />
                 <span>{label}</span>
             </label>
-        }
-    };
-    let check_boxes: Vec<_> =
-        messages().znodes.permissions.into_iter().enumerate().map(check_box).collect();
+        });
+    }
     let remove = move |_| {
         entries.update(|entries| entries.retain(|other| *other != entry));
         focus_once_rendered(".acl-add");

@@ -107,17 +107,6 @@ fn render(editing: Editing, subject: Subject) -> AnyView {
         let value = (done > 0).then(|| done.to_string());
         view! { <progress aria-label=text.progress max=all.to_string() value=value></progress> }
     };
-    let button = move || {
-        let retry =
-            || erased(view! { <button class="btn primary">{messages().shell.retry}</button> });
-        let can_retry = || {
-            dialog.failure.with(|failure| failure.as_ref().is_some_and(|failure| !failure.is_final))
-        };
-        dialog
-            .pages
-            .with(|pages| pages.first().map(submit_button))
-            .or_else(|| can_retry().then(retry))
-    };
     let on_submit = move |event: SubmitEvent| {
         event.prevent_default();
         if dialog.progress.get_untracked().is_some() {
@@ -150,7 +139,7 @@ fn render(editing: Editing, subject: Subject) -> AnyView {
                         dialog.failure.with(|failure| failure.as_ref().map(Failure::note))
                     })} {reactive(move || dialog.progress.get().map(progress))}
                     <div class="row">
-                        {reactive(button)}
+                        {reactive(move || dialog.primary_button())}
                         <button type="button" class="btn plain" on:click=move |_| dialog.close()>
                             {text.cancel}
                         </button>
@@ -166,6 +155,18 @@ impl Dialog {
         if let Some(element) = self.element.try_get_untracked().flatten() {
             element.close();
         }
+    }
+
+    /// Renders the button that submits the change, or that loads a failed preview again.
+    fn primary_button(self) -> Option<AnyView> {
+        if let Some(submit) = self.pages.with(|pages| pages.first().map(submit_button)) {
+            return Some(submit);
+        }
+        let can_retry =
+            self.failure.with(|failure| failure.as_ref().is_some_and(|failure| !failure.is_final));
+        can_retry.then(|| {
+            erased(view! { <button class="btn primary">{messages().shell.retry}</button> })
+        })
     }
 
     /// Returns whether the dialog is still open.
@@ -198,14 +199,8 @@ impl Dialog {
             }
             match preview(&subject.name, subject.action, path).await {
                 Err(AppError::NoZnode { .. }) if subject.draft.is_some() => {
-                    pages.push(
-                        preview(
-                            &subject.name,
-                            ZnodeAction::Create,
-                            &path.parent().unwrap_or_else(ZnodePath::root),
-                        )
-                        .await?,
-                    );
+                    let parent = path.parent().unwrap_or_else(ZnodePath::root);
+                    pages.push(preview(&subject.name, ZnodeAction::Create, &parent).await?);
                 }
                 Err(error @ AppError::NoZnode { .. }) => missing = Some(error),
                 page => pages.push(page?),
@@ -267,8 +262,23 @@ impl Dialog {
 
     fn submit(self, form: &HtmlFormElement) {
         let subject = self.subject.get_value();
+        let Ok(posts) = self.prepare_posts(&subject, form) else {
+            self.failure.set(Some(AppError::BadRequest.into()));
+            return;
+        };
+        self.failure.set(None);
+        self.progress.set(Some(Progress { done: 0, all: posts.len() }));
+        spawn_local(self.send(subject, posts, self.outcome.get_value()));
+    }
+
+    fn prepare_posts(
+        self,
+        subject: &Subject,
+        form: &HtmlFormElement,
+    ) -> Result<Vec<Post>, JsValue> {
         let conflict = self.conflict.get_untracked();
-        let prepare = |(index, page): (usize, &ZnodeChangePage)| -> Result<Post, JsValue> {
+        let mut posts = Vec::new();
+        for (index, page) in self.pages.get_untracked().iter().enumerate() {
             let data = FormData::new_with_form(form)?;
             for (name, value) in fields::hidden_values(page) {
                 data.set_with_str(name, &value)?;
@@ -278,14 +288,9 @@ impl Dialog {
             } else if subject.paths.len() > 1 {
                 selection::fill(&data, index, page)?;
             }
-            Ok((routes::znode_change(&subject.name, page.action, ""), data))
-        };
-        let posts: Result<Vec<_>, JsValue> =
-            self.pages.get_untracked().iter().enumerate().map(prepare).collect();
-        let Ok(posts) = posts else { return self.failure.set(Some(AppError::BadRequest.into())) };
-        self.failure.set(None);
-        self.progress.set(Some(Progress { done: 0, all: posts.len() }));
-        spawn_local(self.send(subject, posts, self.outcome.get_value()));
+            posts.push((routes::znode_change(&subject.name, page.action, ""), data));
+        }
+        Ok(posts)
     }
 
     /// Posts the changes in order, until one fails or the dialog is closed.
@@ -314,8 +319,8 @@ impl Dialog {
         if failure.is_none() {
             self.close();
             // The user may have closed the dialog and typed on.
-            if let Some(draft) =
-                subject.draft.filter(|draft| Some(draft.text.get_untracked()) == sent_text)
+            if let Some(draft) = subject.draft
+                && Some(draft.text.get_untracked()) == sent_text
             {
                 editor::close(&draft);
             }
@@ -331,7 +336,9 @@ impl Dialog {
     /// Shows why a change failed, after `done` others were accepted.
     fn reject(self, done: usize, mut failure: Failure) {
         let renewed = failure.page.take().map(|page| *page);
-        if let Some(page) = renewed.as_ref().filter(|page| page.conflict.is_some()) {
+        if let Some(page) = &renewed
+            && page.conflict.is_some()
+        {
             self.conflict.set(Some(Arc::new(page.clone())));
             focus_once_rendered(".znode-dialog [name=resolution]");
         } else if failure.cause == RejectionCause::Stale

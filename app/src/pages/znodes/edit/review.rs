@@ -129,5 +129,6 @@ pub fn fill(
     let compared = conflict.map_or(&*draft.base, |page| &page.form);
     fields.set_with_str("version", &compared.version)?;
     fields.set_with_str("czxid", &compared.czxid)?;
-    set_exact(fields, "was", if base.len() <= MAX_MERGE_BYTES { base } else { "" })
+    let merge_base = if base.len() <= MAX_MERGE_BYTES { base } else { "" };
+    set_exact(fields, "was", merge_base)
 }

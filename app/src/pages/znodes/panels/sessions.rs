@@ -56,10 +56,11 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
         SessionOwner::Unknown => (vec![stat_row(text.session, session, None)], None),
         SessionOwner::Unlisted { is_disconnected, last_seen } => {
             let mut rows = vec![stat_row(text.session, session.clone(), None)];
-            let seen = last_seen.map(|client| (client_text.known_client)(&session, Some(&client)));
-            rows.extend(seen.map(|client| {
-                stat_row(client_text.client, client, Some(client_text.last_seen.to_owned()))
-            }));
+            if let Some(client) = last_seen {
+                let client = (client_text.known_client)(&session, Some(&client));
+                let note = client_text.last_seen.to_owned();
+                rows.push(stat_row(client_text.client, client, Some(note)));
+            }
             (rows, is_disconnected.then(|| client_text.disconnected.to_owned()))
         }
         SessionOwner::Client { client, znodes } => {
@@ -75,23 +76,18 @@ pub fn EphemeralOwner(page: ZnodePage) -> impl IntoView {
                     Some((client_text.connected_to)(&client.member)),
                 ),
             ];
-            rows.extend(
-                client
-                    .user
-                    .as_deref()
-                    .map(|user| stat_row(client_text.user, escape_invisible(user), None)),
-            );
+            if let Some(user) = client.user.as_deref() {
+                rows.push(stat_row(client_text.user, escape_invisible(user), None));
+            }
             if let Some(pod) = &client.pod {
                 rows.push(stat_row(
                     client_text.pod,
                     format!("{}/{}", pod.namespace, pod.name),
                     pod.node.as_deref().map(client_text.on_node),
                 ));
-                rows.extend(
-                    pod.workload
-                        .clone()
-                        .map(|workload| stat_row(client_text.workload, workload, None)),
-                );
+                if let Some(workload) = pod.workload.clone() {
+                    rows.push(stat_row(client_text.workload, workload, None));
+                }
             }
             (rows, Some((client_text.expiry_note)(znodes, client.timeout_ms)))
         }

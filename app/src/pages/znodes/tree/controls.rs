@@ -285,7 +285,8 @@ impl Controls {
         let search = |prefix: &str, from: u32| {
             tree.outline.with_untracked(|outline| outline.search(prefix, from))
         };
-        let found = search(&typed.text, if typed.text == letter { number + 1 } else { number });
+        let start = if typed.text == letter { number + 1 } else { number };
+        let found = search(&typed.text, start);
         let large = line
             .path()
             .into_iter()
