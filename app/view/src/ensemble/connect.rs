@@ -56,27 +56,32 @@ impl ClientAccess {
 /// The list comes from the ensemble, and the result is pasted into shells, so no other character
 /// may pass.
 pub fn member_connect_string(hosts: &[String], namespace: &str, port: u16) -> Option<String> {
-    let address = |host: &String| {
-        let is_name = host.starts_with(|first: char| first.is_ascii_alphabetic())
-            && host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte))
-            && host != "localhost";
-        // A short name is `service`, `service.namespace` or `pod.service`, where the pod's name
-        // ends in its ordinal.
-        let is_pod = |label: &str| {
-            label.rsplit_once('-').is_some_and(|(_, ordinal)| ordinal.parse::<u16>().is_ok())
-        };
-        let is_relative =
-            host.split_once('.').is_none_or(|(first, rest)| is_pod(first) && !rest.contains('.'));
-        is_name.then(|| {
-            if is_relative {
-                format!("{host}.{namespace}.svc:{port}")
-            } else {
-                format!("{host}:{port}")
-            }
-        })
-    };
-    let addresses: Vec<String> = hosts.iter().map(address).collect::<Option<_>>()?;
-    (!addresses.is_empty()).then(|| addresses.join(","))
+    if hosts.is_empty() || !hosts.iter().all(|host| is_dns_name(host)) {
+        return None;
+    }
+    let mut addresses = Vec::new();
+    for host in hosts {
+        if is_short_name(host) {
+            addresses.push(format!("{host}.{namespace}.svc:{port}"));
+        } else {
+            addresses.push(format!("{host}:{port}"));
+        }
+    }
+    Some(addresses.join(","))
+}
+
+fn is_dns_name(host: &str) -> bool {
+    host.starts_with(|first: char| first.is_ascii_alphabetic())
+        && host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte))
+        && host != "localhost"
+}
+
+/// Returns whether the host is `service`, or `pod.service` where the pod's name ends in its
+/// ordinal. Those resolve only within their namespace.
+fn is_short_name(host: &str) -> bool {
+    let Some((first, rest)) = host.split_once('.') else { return true };
+    let is_pod = first.rsplit_once('-').is_some_and(|(_, ordinal)| ordinal.parse::<u16>().is_ok());
+    is_pod && !rest.contains('.')
 }
 
 /// How a client proves its identity with a password.
