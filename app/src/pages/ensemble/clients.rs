@@ -263,22 +263,27 @@ fn paths(name: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
         }
         Some(paths) => paths,
     };
-    let row = |load: &PathLoad| {
-        let href = routes::znode(name, load.path.as_str()).to_string();
-        view! {
-            <tr>
-                <th scope="row">
-                    <a class="mono" href=href>
-                        {escape_invisible(load.path.as_str())}
-                    </a>
-                </th>
-                <td class="n">{rate(load.reads)}</td>
-                <td class="n">{rate(load.writes)}</td>
-                <td class="n">{format!("{}/s", bytes(load.written_bytes.round() as u64))}</td>
-            </tr>
-        }
-    };
     let columns = &text.path_columns;
     let headings = [columns.path, columns.reads, columns.writes, columns.written_bytes];
-    table::frame(text.paths, &headings, erased(paths.iter().map(row).collect::<Vec<_>>()))
+    table::frame(
+        text.paths,
+        &headings,
+        erased(paths.iter().map(|load| path_row(name, load)).collect::<Vec<_>>()),
+    )
+}
+
+fn path_row(name: &EnsembleName, load: &PathLoad) -> impl IntoView + use<> {
+    let href = routes::znode(name, load.path.as_str()).to_string();
+    view! {
+        <tr>
+            <th scope="row">
+                <a class="mono" href=href>
+                    {escape_invisible(load.path.as_str())}
+                </a>
+            </th>
+            <td class="n">{rate(load.reads)}</td>
+            <td class="n">{rate(load.writes)}</td>
+            <td class="n">{format!("{}/s", bytes(load.written_bytes.round() as u64))}</td>
+        </tr>
+    }
 }

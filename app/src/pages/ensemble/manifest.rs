@@ -58,31 +58,41 @@ fn Body(page: ManifestPage) -> impl IntoView {
 
 fn monitoring(page: &ManifestPage) -> impl IntoView + use<> {
     let text = &messages().manifest;
-    let row = |(object, presence): &(ObjectRef, Presence)| {
-        let href = routes::manifest(&page.ensemble, &query_of(object)).to_string();
-        let label = (text.open_label)(&object.kind, &object.name);
-        let link = (*presence == Presence::Present).then(|| {
-            view! {
-                <a href=href aria-label=label>
-                    {text.open}
-                </a>
-            }
-        });
-        view! {
-            <p>
-                <strong>{object.kind.clone()}</strong>
-                " "
-                <span class="soft">{(text.presence)(*presence)}</span>
-                " "
-                {link}
-            </p>
-        }
-    };
-    let rows = page.monitoring.iter().map(row).collect_view();
+    let rows = page
+        .monitoring
+        .iter()
+        .map(|(object, presence)| monitoring_row(page, object, *presence))
+        .collect_view();
     view! {
         <Panel id="monitoring" title=text.monitoring>
             <div class="body stack">{rows}</div>
         </Panel>
+    }
+}
+
+fn monitoring_row(
+    page: &ManifestPage,
+    object: &ObjectRef,
+    presence: Presence,
+) -> impl IntoView + use<> {
+    let text = &messages().manifest;
+    let href = routes::manifest(&page.ensemble, &query_of(object)).to_string();
+    let label = (text.open_label)(&object.kind, &object.name);
+    let link = (presence == Presence::Present).then(|| {
+        view! {
+            <a href=href aria-label=label>
+                {text.open}
+            </a>
+        }
+    });
+    view! {
+        <p>
+            <strong>{object.kind.clone()}</strong>
+            " "
+            <span class="soft">{(text.presence)(presence)}</span>
+            " "
+            {link}
+        </p>
     }
 }
 

@@ -38,27 +38,6 @@ pub(super) fn Roles(timeline: PageState) -> impl IntoView {
     let legend = roles()
         .filter(|(value, _)| lines.iter().any(|line| line.values.contains(&Some(*value))))
         .map(|(_, role)| legend_item(class(role), (text.role)(role)));
-    let lane = |line: &Line| {
-        let mut labels = Vec::new();
-        let mut paths = Vec::new();
-        for (value, role) in roles() {
-            if line.values.contains(&Some(value)) {
-                labels.push((text.role)(role));
-                paths.push((class(role).to_owned(), bar_path(&line.values, value)));
-            }
-        }
-        let pod = timeline
-            .page
-            .members
-            .iter()
-            .find(|(_, myid)| *myid == line.myid)
-            .map(|(pod, _)| pod.clone())
-            .unwrap_or_default();
-        view! {
-            <MemberName myid=line.myid pod />
-            {timeline.plot(labels.join(", "), paths)}
-        }
-    };
     let state = timeline.clone();
     view! {
         <header>
@@ -67,9 +46,33 @@ pub(super) fn Roles(timeline: PageState) -> impl IntoView {
             <span class="end dim drag-hint">{text.drag_hint}</span>
         </header>
         <div class="lanes">
-            {lines.iter().map(lane).collect_view()} {time_labels(&timeline.page.window, 4)}
+            {lines.iter().map(|line| lane(&timeline, line)).collect_view()}
+            {time_labels(&timeline.page.window, 4)}
             <p class="cut">{reactive(move || readout(&state))}</p>
         </div>
+    }
+}
+
+fn lane(timeline: &PageState, line: &Line) -> impl IntoView + use<> {
+    let text = &messages().timeline;
+    let mut labels = Vec::new();
+    let mut paths = Vec::new();
+    for (value, role) in roles() {
+        if line.values.contains(&Some(value)) {
+            labels.push((text.role)(role));
+            paths.push((class(role).to_owned(), bar_path(&line.values, value)));
+        }
+    }
+    let pod = timeline
+        .page
+        .members
+        .iter()
+        .find(|(_, myid)| *myid == line.myid)
+        .map(|(pod, _)| pod.clone())
+        .unwrap_or_default();
+    view! {
+        <MemberName myid=line.myid pod />
+        {timeline.plot(labels.join(", "), paths)}
     }
 }
 

@@ -146,38 +146,49 @@ pub fn Changes(
     now: Timestamp,
 ) -> impl IntoView {
     let text = &messages().znode_change;
-    let row = move |change: ZnodeChangeRecord| {
-        let href = routes::znode(&name, change.path.as_str()).to_string();
-        let undo = change.undoable.then(|| {
-            let action = routes::undo_znode_change(&name, change.number).to_string();
-            view! {
-                <form method="post" action=action data-undo=change.number.to_string()>
-                    <button class="btn s">{text.undo}</button>
-                </form>
-            }
-        });
-        view! {
-            <li>
-                <div>
-                    <strong>{(text.change_label)(change.action, change.result)}</strong>
-                    " "
-                    <a class="mono" href=href data-noscroll="">
-                        {escape_invisible(change.path.as_str())}
-                    </a>
-                    <p class="soft">
-                        {(text.by)(&change.actor)}{punctuation().comma}<Ago at=change.at now />
-                    </p>
-                </div>
-                {undo}
-                {change.undone.then(|| view! { <span class="tag">{text.undone}</span> })}
-            </li>
-        }
-    };
     (!changes.is_empty()).then(|| {
         view! {
             <Panel id="changes" title=text.changes note=text.changes_note>
-                <ul class="changes">{changes.into_iter().map(row).collect_view()}</ul>
+                <ul class="changes">
+                    {changes
+                        .into_iter()
+                        .map(|change| change_row(&name, change, now))
+                        .collect_view()}
+                </ul>
             </Panel>
         }
     })
+}
+
+fn change_row(
+    name: &EnsembleName,
+    change: ZnodeChangeRecord,
+    now: Timestamp,
+) -> impl IntoView + use<> {
+    let text = &messages().znode_change;
+    let href = routes::znode(name, change.path.as_str()).to_string();
+    let undo = change.undoable.then(|| {
+        let action = routes::undo_znode_change(name, change.number).to_string();
+        view! {
+            <form method="post" action=action data-undo=change.number.to_string()>
+                <button class="btn s">{text.undo}</button>
+            </form>
+        }
+    });
+    view! {
+        <li>
+            <div>
+                <strong>{(text.change_label)(change.action, change.result)}</strong>
+                " "
+                <a class="mono" href=href data-noscroll="">
+                    {escape_invisible(change.path.as_str())}
+                </a>
+                <p class="soft">
+                    {(text.by)(&change.actor)}{punctuation().comma}<Ago at=change.at now />
+                </p>
+            </div>
+            {undo}
+            {change.undone.then(|| view! { <span class="tag">{text.undone}</span> })}
+        </li>
+    }
 }

@@ -78,82 +78,6 @@ pub fn action_fields(
     let text = &messages().znode_change;
     let error_for = |field: FieldName| field_error(invalid, field);
     let ZnodeChangePage { path, form, .. } = page;
-    let acl = |hint: &'static str| {
-        let entries = acl_control(&form.acl, hint).unwrap_or_else(|| {
-            let hint = punctuation().join(&[hint, text.acl_hint]);
-            erased(view! {
-                <Field
-                    name="acl"
-                    label=text.acl
-                    value=form.acl.clone()
-                    hint
-                    rows=4
-                    error=error_for(FieldName::Acl)
-                />
-            })
-        });
-        erased(view! {
-            {entries}
-            {login_fields()}
-        })
-    };
-    let data = || {
-        let formats = InputFormat::iter()
-            .map(|format| Choice {
-                value: format.into_str().into(),
-                label: (text.format_label)(format).into(),
-            })
-            .collect::<Vec<_>>();
-        let file = |hint: String| {
-            view! {
-                <div class="field">
-                    <label for="file">
-                        {if form.needs_file() { text.data } else { text.file }}
-                    </label>
-                    <input
-                        class="in"
-                        type="file"
-                        id="file"
-                        name="file"
-                        required=form.needs_file()
-                        aria-describedby="file-note"
-                    />
-                    <p class="hint" id="file-note">
-                        {hint}
-                    </p>
-                </div>
-            }
-        };
-        if form.needs_file() {
-            let file = file((text.file_only)(page.stat.data_length.unsigned_abs().into()));
-            return view! {
-                <input type="hidden" name="written" value=ZnodeForm::FILE_ONLY />
-                {file}
-            }
-            .into_any();
-        }
-        let file = file(text.file_hint.into());
-        view! {
-            <Field
-                name="data"
-                label=text.data
-                value=form.data.clone()
-                hint=(text.size_limit)(MAX_DATA_BYTES as u64)
-                rows=16
-                error=error_for(FieldName::Data)
-            />
-            <div class="pair">
-                <Field
-                    name="written"
-                    label=text.format
-                    value=form.format().into_str()
-                    choices=formats
-                />
-                {file}
-            </div>
-        }
-        .into_any()
-    };
     erased(match page.action {
         ZnodeAction::Create => {
             let is_open = page.locks_out
@@ -174,7 +98,7 @@ pub fn action_fields(
                     hint=(text.name_hint)(path.as_str())
                     error=error_for(FieldName::Name)
                 />
-                {data()}
+                {data_fields(page, invalid)}
                 <details class="submit-option" open=is_open>
                     <summary>
                         <Icon name=IconName::Right />
@@ -195,15 +119,16 @@ pub fn action_fields(
                             hint=text.ttl_hint
                             error=error_for(FieldName::Ttl)
                         />
-                        {acl(text.inherit_acl_hint)}
+                        {acl_fields(form, invalid, acl_control, text.inherit_acl_hint)}
                     </div>
                 </details>
             })
         }
-        ZnodeAction::Write => EitherOf6::B(data()),
-        ZnodeAction::Acl => {
-            EitherOf6::C((original_field(&form.original_values()), acl(text.masked_digest_hint)))
-        }
+        ZnodeAction::Write => EitherOf6::B(data_fields(page, invalid)),
+        ZnodeAction::Acl => EitherOf6::C((
+            original_field(&form.original_values()),
+            acl_fields(form, invalid, acl_control, text.masked_digest_hint),
+        )),
         ZnodeAction::Copy | ZnodeAction::Move => EitherOf6::D(view! {
             <Field
                 name="to"
@@ -239,6 +164,92 @@ pub fn action_fields(
         // The deletion of children has a form of its own.
         ZnodeAction::Delete | ZnodeAction::Clear => EitherOf6::E(()),
     })
+}
+
+fn acl_fields(
+    form: &ZnodeForm,
+    invalid: &InvalidField,
+    acl_control: AclControl,
+    hint: &'static str,
+) -> AnyView {
+    let text = &messages().znode_change;
+    let entries = acl_control(&form.acl, hint).unwrap_or_else(|| {
+        let hint = punctuation().join(&[hint, text.acl_hint]);
+        erased(view! {
+            <Field
+                name="acl"
+                label=text.acl
+                value=form.acl.clone()
+                hint
+                rows=4
+                error=field_error(invalid, FieldName::Acl)
+            />
+        })
+    });
+    erased(view! {
+        {entries}
+        {login_fields()}
+    })
+}
+
+fn data_fields(page: &ZnodeChangePage, invalid: &InvalidField) -> AnyView {
+    let text = &messages().znode_change;
+    let form = &page.form;
+    let formats = InputFormat::iter()
+        .map(|format| Choice {
+            value: format.into_str().into(),
+            label: (text.format_label)(format).into(),
+        })
+        .collect::<Vec<_>>();
+    if form.needs_file() {
+        let file = file_field(form, (text.file_only)(page.stat.data_length.unsigned_abs().into()));
+        return view! {
+            <input type="hidden" name="written" value=ZnodeForm::FILE_ONLY />
+            {file}
+        }
+        .into_any();
+    }
+    let file = file_field(form, text.file_hint.into());
+    view! {
+        <Field
+            name="data"
+            label=text.data
+            value=form.data.clone()
+            hint=(text.size_limit)(MAX_DATA_BYTES as u64)
+            rows=16
+            error=field_error(invalid, FieldName::Data)
+        />
+        <div class="pair">
+            <Field
+                name="written"
+                label=text.format
+                value=form.format().into_str()
+                choices=formats
+            />
+            {file}
+        </div>
+    }
+    .into_any()
+}
+
+fn file_field(form: &ZnodeForm, hint: String) -> impl IntoView + use<> {
+    let text = &messages().znode_change;
+    view! {
+        <div class="field">
+            <label for="file">{if form.needs_file() { text.data } else { text.file }}</label>
+            <input
+                class="in"
+                type="file"
+                id="file"
+                name="file"
+                required=form.needs_file()
+                aria-describedby="file-note"
+            />
+            <p class="hint" id="file-note">
+                {hint}
+            </p>
+        </div>
+    }
 }
 
 /// Renders the fields of a new digest entry. The server adds it to the others, with the password's

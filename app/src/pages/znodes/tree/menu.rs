@@ -45,43 +45,8 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
             show(&menu, point);
         }
     });
-    let close = move || {
-        explorer.tree.focus();
-        controls.menu.set(None);
-    };
-    let item = |action: ZnodeAction| {
-        let label = (messages().znode_change.open)(action);
-        // Deleting children takes several rounds, which its page leads through.
-        if let (ZnodeAction::Clear, Some(path)) = (action, &single) {
-            let href =
-                routes::znode_change(&explorer.name.get_value(), action, path.as_str()).to_string();
-            return erased(view! {
-                <a class="deletes" role="menuitem" tabindex="-1" href=href>
-                    {label}
-                </a>
-            });
-        }
-        let paths = paths.clone();
-        let run = move |_: MouseEvent| {
-            // The tree gets the focus first, so that the dialog returns it there.
-            close();
-            explorer.editing.open(action, paths.clone());
-        };
-        let key = match action {
-            ZnodeAction::Move => Some("F2"),
-            ZnodeAction::Delete => Some("Del"),
-            _ => None,
-        };
-        let key = key.map(|key| view! { <kbd aria-hidden="true">{key}</kbd> });
-        let class = if action == ZnodeAction::Delete { "deletes" } else { "" };
-        erased(view! {
-            <button class=class role="menuitem" tabindex="-1" on:click=run>
-                {label}
-                {key}
-            </button>
-        })
-    };
-    let items = actions.into_iter().map(item).collect_view();
+    let items =
+        actions.into_iter().map(|action| action_item(controls, &paths, action)).collect_view();
     let links = single.map(|path| {
         let name = explorer.name.get_value();
         let search = routes::find_znodes(
@@ -94,14 +59,20 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
             <a role="menuitem" tabindex="-1" href=search>
                 {messages().znode_search.open_below}
             </a>
-            <a role="menuitem" tabindex="-1" href=export rel="external" on:click=move |_| close()>
+            <a
+                role="menuitem"
+                tabindex="-1"
+                href=export
+                rel="external"
+                on:click=move |_| close(controls)
+            >
                 {messages().znode_change.export}
             </a>
         }
     });
     let copy = move |_: MouseEvent| {
         copy_text(&paths.iter().map(ZnodePath::as_str).collect::<Vec<_>>().join("\n"));
-        close();
+        close(controls);
     };
     let on_key = move |event: KeyboardEvent| {
         event.stop_propagation();
@@ -110,7 +81,7 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
             "ArrowUp" => focus_first(&[".context [role=menuitem]:has(+ :focus)", LAST_ITEM]),
             "Home" => focus_first(&[FIRST_ITEM]),
             "End" => focus_first(&[LAST_ITEM]),
-            "Escape" | "Tab" => close(),
+            "Escape" | "Tab" => close(controls),
             _ => return,
         }
         event.prevent_default();
@@ -145,6 +116,45 @@ pub fn ContextMenu(controls: Controls, content: MenuContent) -> impl IntoView {
             {links}
         </div>
     }
+}
+
+fn action_item(controls: Controls, paths: &[ZnodePath], action: ZnodeAction) -> AnyView {
+    let explorer = controls.explorer;
+    let label = (messages().znode_change.open)(action);
+    // Deleting children takes several rounds, which its page leads through.
+    if let (ZnodeAction::Clear, [path]) = (action, paths) {
+        let href =
+            routes::znode_change(&explorer.name.get_value(), action, path.as_str()).to_string();
+        return erased(view! {
+            <a class="deletes" role="menuitem" tabindex="-1" href=href>
+                {label}
+            </a>
+        });
+    }
+    let paths = paths.to_vec();
+    let run = move |_: MouseEvent| {
+        // The tree gets the focus first, so that the dialog returns it there.
+        close(controls);
+        explorer.editing.open(action, paths.clone());
+    };
+    let key = match action {
+        ZnodeAction::Move => Some("F2"),
+        ZnodeAction::Delete => Some("Del"),
+        _ => None,
+    };
+    let key = key.map(|key| view! { <kbd aria-hidden="true">{key}</kbd> });
+    let class = if action == ZnodeAction::Delete { "deletes" } else { "" };
+    erased(view! {
+        <button class=class role="menuitem" tabindex="-1" on:click=run>
+            {label}
+            {key}
+        </button>
+    })
+}
+
+fn close(controls: Controls) {
+    controls.explorer.tree.focus();
+    controls.menu.set(None);
 }
 
 /// Shows the menu above everything else, and within the window.
