@@ -1,4 +1,5 @@
-//! Plans, begins, shows and controls moves. [`run`] does their copying.
+//! Begins moves. [`plan`] checks them first, [`run`] does their copying, [`control`] takes them
+//! from stage to stage, and [`status`] shows them.
 //!
 //! # Invariants
 //!
@@ -9,8 +10,10 @@
 //!   written there.
 //! - A move isn't finished while the source has a write that the target lacks.
 
+mod control;
 mod plan;
 mod run;
+mod status;
 
 use std::sync::Arc;
 
@@ -24,16 +27,15 @@ use menagerie_model::{
     EnsembleName, OperationId, Uid, Verb, Zxid,
     audit::AuditAction,
     error::AppError,
-    moves::{Move, MoveBlocker, MoveControl, MoveMethod, MoveStage, OwnWrites},
+    moves::{Move, MoveBlocker, MoveMethod, MoveStage, OwnWrites},
     operations::ControlRequest,
     requests::direct_change::Effect,
     self_service::policy::Timing,
-    znodes::Stat,
 };
 use menagerie_state::FleetState;
 use menagerie_store::{AuditIntent, Store, StoredMove, TargetMark};
 use menagerie_view::{
-    moves::{MoveForm, MovePage, MoveStatus},
+    moves::{MoveForm, MoveStatus},
     requests::page::Submitted,
 };
 use serde_json::{Value, json};
@@ -45,7 +47,7 @@ use self::plan::{CheckedMove, parse_target};
 use crate::{
     access::AccessService,
     actions::ActionService,
-    admission::{AdmissionService, direct::Handling, ensure_open_or_emergency, to_cause},
+    admission::{AdmissionService, direct::Handling},
     audit::audited::Change,
     backups::BackupService,
     clients::ClientService,
@@ -77,47 +79,6 @@ pub struct MoveService {
 }
 
 impl MoveService {
-    pub async fn get_move_page(
-        &self,
-        cx: &RequestContext,
-        source: &EnsembleName,
-        form: &MoveForm,
-    ) -> Result<MovePage> {
-        let newest = self.get_move(cx, source).await?;
-        let mut page = MovePage {
-            source: source.clone(),
-            newest,
-            targets: Vec::new(),
-            plan: None,
-            now: self.clock.now(),
-        };
-        if page.newest.as_ref().is_none_or(|newest| newest.state.stage.has_ended()) {
-            page.targets = self.likely_targets(cx, source);
-            if !form.into.is_empty() {
-                page.plan = Some(self.plan_move(cx, source, form).await.map_err(to_cause));
-            }
-        }
-        Ok(page)
-    }
-
-    /// Returns the newest move out of an ensemble. While it waits for the user, lists the source's
-    /// clients too.
-    pub async fn get_move(
-        &self,
-        cx: &RequestContext,
-        source: &EnsembleName,
-    ) -> Result<Option<MoveStatus>> {
-        cx.authorize(Verb::Admin, source)?;
-        let Some(stored) = self.store.find_move(&self.lookup.status_of(source)?.uid).await? else {
-            return Ok(None);
-        };
-        let mut status = self.to_status(cx, stored);
-        if matches!(status.state.stage, MoveStage::Waiting | MoveStage::Switching) {
-            status.connected = Some(self.clients.list_connected(cx, source).await);
-        }
-        Ok(Some(status))
-    }
-
     /// Begins a move, or files a request if the target's policies ask for one.
     pub async fn begin_move(
         &self,
@@ -203,87 +164,6 @@ impl MoveService {
         Ok(self.to_status(cx, stored))
     }
 
-    /// Takes the open move out of an ensemble to its next stage. A rehearsal or a copy then runs
-    /// with the caller's permissions.
-    pub async fn control_move(
-        &self,
-        cx: &RequestContext,
-        source: &EnsembleName,
-        control: MoveControl,
-    ) -> Result<MoveStatus> {
-        cx.authorize(Verb::Admin, source)?;
-        let wrong_stage = || blocked(MoveBlocker::WrongStage);
-        let mut stored = self
-            .store
-            .find_move(&self.lookup.status_of(source)?.uid)
-            .await?
-            .ok_or_else(wrong_stage)?;
-        let stage = stored.state.stage_after(control).ok_or_else(wrong_stage)?;
-        // Whoever administers the source can always stop its znodes from being copied.
-        if control != MoveControl::Cancel {
-            cx.authorize(Verb::Admin, &stored.state.target)?;
-        }
-        if control == MoveControl::Finish {
-            Box::pin(self.check_late_writes(&mut stored)).await?;
-        }
-        let state = &mut stored.state;
-        state.stage = stage;
-        state.failure = None;
-        if state.stage.is_working() {
-            self.check_policies_again(state).await?;
-            state.operation = None;
-        }
-        let intents = self.audit_intents(
-            cx,
-            AuditAction::ControlMove,
-            state,
-            json!({ "step": control.into_str() }),
-        );
-        let stored = StoredMove {
-            account: cx.account(),
-            token: cx.access.token_id(),
-            progress: 0,
-            ..stored
-        };
-        if !self.store.control_move(&stored, &intents).await? {
-            return Err(wrong_stage());
-        }
-        if control == MoveControl::Cancel
-            && let Some(id) = &stored.state.operation
-        {
-            self.abort_restore(cx, &stored.state.target, id).await?;
-        }
-        Ok(self.to_status(cx, stored))
-    }
-
-    /// Fails if the source has a write that the target lacks, and records that as the move's
-    /// failure.
-    async fn check_late_writes(&self, stored: &mut StoredMove) -> Result<()> {
-        let source = self.open_end(&stored.state.source, &stored.source_uid).await?;
-        let target = self.open_end(&stored.state.target, &stored.target_uid).await?;
-        let copied = stored.state.source_mark;
-        let digest = source.mark().await?.digest_with_counters();
-        if copied.is_some_and(|mark| mark.digest == digest) {
-            return Ok(());
-        }
-        let copy_began_at =
-            stored.state.copy.map(|copy| copy.ended_at.plus_ms(-copy.duration_ms.cast_signed()));
-        let is_late = |stat: &Stat| match copied {
-            Some(mark) => stat.mzxid > mark.newest_write,
-            // A move that an earlier release has stored has no mark.
-            None => copy_began_at.is_none_or(|began_at| stat.mtime >= began_at),
-        };
-        let target_zxid = stored.target_mark.map_or(Zxid(u64::MAX), |mark| mark.newest_write);
-        let znodes = source.find_late_writes(&is_late, &target, target_zxid).await?;
-        if znodes.is_empty() {
-            return Ok(());
-        }
-        let error = blocked(MoveBlocker::SourceAhead { znodes });
-        stored.state.failure = Some(error.kind.clone().into());
-        self.store.save_move(stored).await?;
-        Err(error)
-    }
-
     /// Opens the source or the target. Fails if it is no longer the ensemble that the move began
     /// with.
     async fn open_end(&self, name: &EnsembleName, uid: &Uid) -> Result<Tree> {
@@ -312,21 +192,6 @@ impl MoveService {
         Ok(())
     }
 
-    /// An approval covers the whole move. A ban, a freeze or a closed window holds back each of its
-    /// copies.
-    async fn check_policies_again(&self, state: &Move) -> Result<()> {
-        let Some(decision) = self.admission.restore_decision(&state.target).await? else {
-            return Ok(());
-        };
-        let emergency_since = state.is_emergency.then_some(state.began_at);
-        let result = decision
-            .ensure_allowed()
-            .and_then(|()| ensure_open_or_emergency(&decision, emergency_since, self.clock.now()));
-        result.map_err(|refusal| {
-            Error::new(refusal, format!("could not copy into `{}` now", state.target))
-        })
-    }
-
     /// Returns one row for the audit of each ensemble.
     fn audit_intents(
         &self,
@@ -341,29 +206,6 @@ impl MoveService {
             .with_reason(&state.reason)
             .with_change(None, Some(details));
         [intent.clone().with_ensemble(&state.source), intent.with_ensemble(&state.target)]
-    }
-
-    fn to_status(
-        &self,
-        cx: &RequestContext,
-        StoredMove { state, target_uid, progress, .. }: StoredMove,
-    ) -> MoveStatus {
-        let has_copy = matches!(state.stage, MoveStage::Switching | MoveStage::Done);
-        let may_connect = has_copy && cx.rights().may(Verb::View, &state.target);
-        let connect_string =
-            if may_connect { self.connect_string(&state, &target_uid) } else { None };
-        // Only a copy needs these, and the page polls.
-        let state = Move { checksums: Vec::new(), own_writes: None, source_mark: None, ..state };
-        MoveStatus { state, progress, connected: None, connect_string }
-    }
-
-    fn connect_string(&self, state: &Move, target_uid: &Uid) -> Option<String> {
-        let source = self.state.statuses.find(&state.source)?.status;
-        let target = self.state.statuses.find(&state.target)?.status;
-        if target.uid != *target_uid {
-            return None;
-        }
-        Some(target.client_endpoint.clone()? + source.chroot().unwrap_or_default())
     }
 }
 

@@ -3,40 +3,35 @@
 //! Both can be repeated from their start, so another replica takes over once the claim of a dead
 //! one has expired.
 
+mod restore;
+mod target;
+
 use std::{
     sync::atomic::{AtomicU64, Ordering},
     time::Duration,
 };
 
-use backon::{ConstantBuilder, Retryable};
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, LogError, Result},
+    error::{LogError, Result},
 };
 use menagerie_model::{
-    OperationId, Verb, Zxid,
-    actions::intent::Intent,
-    backups::BackupBlocker,
+    Verb, Zxid,
     error::AppError,
     moves::{
-        ComparedZnodes, ListedPaths, MoveBlocker, MoveCheck, MoveFact, MoveMethod, MoveStage,
-        OwnWrites, SourceMark, TimedCopy, check_counters,
+        ComparedZnodes, MoveBlocker, MoveCheck, MoveFact, MoveMethod, MoveStage, OwnWrites,
+        SourceMark, TimedCopy, check_counters,
     },
-    operations::OperationState,
-    plan::{GuardFact, GuardOutcome},
+    plan::GuardOutcome,
     requests::Cause,
     znodes::ZnodePath,
 };
 use menagerie_store::StoredMove;
-use menagerie_view::requests::page::Submitted;
-use tokio::{
-    sync::mpsc,
-    time::{Instant, sleep},
-};
+use tokio::{sync::mpsc, time::Instant};
 use tracing::{info, warn};
 use uuid::Uuid;
 
-use super::{MoveService, blocked, to_target_mark};
+use super::{MoveService, blocked};
 use crate::{
     admission::to_cause,
     claim::renew_until_lost,
@@ -46,12 +41,6 @@ use crate::{
 const CLAIM_MS: i64 = 30_000;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-const BACKUP_BACKOFF: ConstantBuilder =
-    ConstantBuilder::new().with_delay(POLL_INTERVAL).without_max_times();
-/// How long a session on the target may be another replica's canary.
-const CANARY_TIMEOUT: Duration = Duration::from_secs(6);
-/// How long a copy waits for busy members to list their sessions.
-const LISTING_TIMEOUT: Duration = Duration::from_secs(90);
 /// The batches that wait between the comparison and the writer.
 const QUEUED_BATCHES: usize = 2;
 
@@ -309,182 +298,6 @@ impl Run<'_> {
     fn own_writes(&mut self) -> &mut OwnWrites {
         let until = self.stored.target_mark.map_or(Zxid(0), |mark| mark.newest_write);
         self.stored.state.own_writes.get_or_insert_with(|| OwnWrites::new(until, u64::MAX))
-    }
-
-    /// Fails if the target's newest write isn't the move's.
-    fn check_newest_write(&mut self, mark: &Mark) -> Result<()> {
-        if self.own_writes().includes(mark.newest_write) {
-            return Ok(());
-        }
-        Err(blocked(MoveBlocker::TargetWritten {
-            znodes: ListedPaths::of(mark.newest_path.clone()),
-        }))
-    }
-
-    /// Checks that the target has no clients and hasn't changed, and records that the move's writes
-    /// will follow.
-    async fn claim_target(&mut self, target: &Tree) -> Result<Mark> {
-        let is_in_use = self.is_target_in_use(LISTING_TIMEOUT).await;
-        let mark = target.mark().await?;
-        let own_acl_changes = self.own_writes().acl_changes;
-        let (method, has_copy) = (self.stored.state.method, self.stored.state.copy.is_some());
-        let present = to_target_mark(&mark, method);
-        let has_changed = self.stored.target_mark.is_some_and(|own| match method {
-            // Before the first successful copy, a missing znode may be a TTL znode that has
-            // expired, and is ignored. The restore backs up the target first.
-            MoveMethod::Exact => {
-                mark.acl_changes > own_acl_changes || (has_copy && present.digest != own.digest)
-            }
-            MoveMethod::Counters(_) => present != own,
-        });
-        if has_changed {
-            return Err(blocked(MoveBlocker::TargetChanged));
-        }
-        // A restore replaces the whole tree, so any client's write stops it. A copy with counters
-        // checks znode by znode instead.
-        if self.stored.state.method == MoveMethod::Exact {
-            self.check_newest_write(&mark)?;
-            self.own_writes().extend_to(mark.newest_write);
-        }
-        if is_in_use != Some(false) {
-            return Err(blocked(MoveBlocker::TargetInUse));
-        }
-        self.stored.target_mark = None;
-        self.stored.state.copy = None;
-        self.is_writing = true;
-        self.save().await.map(|()| mark)
-    }
-
-    /// Records the target as it is now, unless a client has connected or written.
-    async fn note_own_writes(&mut self) -> Result<()> {
-        let target = self.moves.znodes.open_tree(&self.stored.state.target).await?;
-        let (mark, is_in_use) = tokio::join!(target.mark(), self.is_target_in_use(CANARY_TIMEOUT));
-        let mark = mark?;
-        self.is_writing = false;
-        if is_in_use == Some(true) {
-            return Err(blocked(MoveBlocker::TargetInUse));
-        }
-        self.check_newest_write(&mark)?;
-        self.own_writes().acl_changes = mark.acl_changes;
-        self.stored.target_mark = Some(to_target_mark(&mark, self.stored.state.method));
-        self.save().await
-    }
-
-    /// Returns `None` if that is still unknown after `timeout`. A session counts once it has
-    /// outlasted a canary.
-    async fn is_target_in_use(&self, timeout: Duration) -> Option<bool> {
-        let target = &self.stored.state.target;
-        let started_at = Instant::now();
-        let mut in_use_since = None;
-        loop {
-            let is_in_use = Box::pin(self.moves.clients.has_other_clients(target)).await;
-            let is_settled = match is_in_use {
-                Some(false) => true,
-                Some(true) => {
-                    in_use_since.get_or_insert_with(Instant::now).elapsed() >= CANARY_TIMEOUT
-                }
-                None => started_at.elapsed() >= timeout,
-            };
-            if is_settled {
-                return is_in_use;
-            }
-            sleep(POLL_INTERVAL).await;
-        }
-    }
-
-    /// Backs up the source's files, and restores them on the target.
-    async fn restore(&mut self) -> Result<()> {
-        let source = self.stored.state.source.clone();
-        let backups = &self.moves.backups;
-        let another_is_running = AppError::BackupBlocked { blocker: BackupBlocker::Running };
-        let at = (|| Box::pin(backups.back_up_for_move(&source)))
-            .retry(BACKUP_BACKOFF)
-            .when(|error| error.kind == another_is_running)
-            .await
-            .map_err(|error| blocked(MoveBlocker::BackupFailed).with_source(error))?;
-        // The backup may have taken minutes.
-        let (source_tree, target) = self.open_trees().await?;
-        // No restored znode is newer than the source's mark. A client's write after the restore is,
-        // because it has a later epoch.
-        let (saved, _) = tokio::try_join!(source_tree.mark(), self.claim_target(&target))?;
-        self.own_writes().begin_restore(saved.newest_write);
-        self.stored.state.operation = None;
-        self.save().await?;
-        let Submitted::Started(id) =
-            Box::pin(self.request_restore(Intent::Restore { source, at, zxid: None })).await?
-        else {
-            return Err(Error::new(
-                AppError::ApprovalRequired,
-                "could not start the restore of a move",
-            ));
-        };
-        self.stored.state.operation = Some(id.clone());
-        if let Err(error) = self.save().await {
-            // Whoever has cancelled or taken over the move doesn't know of this restore.
-            self.moves.abort_restore(&self.cx, &self.stored.state.target, &id).await?;
-            return Err(error);
-        }
-        if self.wait_for_restore(&id).await {
-            Ok(())
-        } else {
-            Err(blocked(MoveBlocker::RestoreFailed))
-        }
-    }
-
-    /// Confirms the plan's doubts about the backup, because the move compares both trees
-    /// afterwards. Any other loss stops it.
-    async fn request_restore(&self, intent: Intent) -> Result<Submitted<OperationId>> {
-        let operations = &self.moves.operations;
-        let state = &self.stored.state;
-        let request = async {
-            let plan = self.moves.actions.plan(&self.cx, &state.target, &intent).await?;
-            let is_accepted = plan.losses().all(|loss| matches!(loss, GuardFact::Restore(_)));
-            let fingerprint = is_accepted.then(|| plan.fingerprint.clone());
-            operations.begin_operation(&self.cx, plan, &state.reason, fingerprint.as_deref()).await
-        };
-        let result = request.await;
-        operations
-            .audit_refused_request(&self.cx, intent.action(), &state.target, &state.reason, result)
-            .await
-    }
-
-    /// Waits for the restore that an interrupted run has started, and for any other operation on
-    /// the target.
-    async fn wait_for_operation(&mut self) {
-        if let Some(id) = self.stored.state.operation.clone() {
-            self.wait_for_restore(&id).await;
-        }
-        if let Some(id) = self.moves.lookup.running_operation(&self.stored.state.target) {
-            self.wait_for_end(&id).await;
-        }
-    }
-
-    /// Returns whether the move's restore has succeeded.
-    async fn wait_for_restore(&mut self, id: &OperationId) -> bool {
-        let has_succeeded = self.wait_for_end(id).await == Some(OperationState::Succeeded);
-        if has_succeeded {
-            self.own_writes().end_restore();
-        }
-        has_succeeded
-    }
-
-    /// Returns `None` if there is no such operation.
-    async fn wait_for_end(&self, id: &OperationId) -> Option<OperationState> {
-        loop {
-            if let Some(found) = self
-                .moves
-                .store
-                .find_operation(id)
-                .await
-                .ok_or_debug("could not read the operation of a move")
-            {
-                let row = found?.row;
-                if row.ended_at.is_some() {
-                    return Some(row.state);
-                }
-            }
-            sleep(POLL_INTERVAL / 2).await;
-        }
     }
 
     async fn save(&self) -> Result<()> {
