@@ -7,6 +7,7 @@ mod addresses;
 mod connections;
 mod credentials;
 mod hosts;
+mod passwords;
 mod secured;
 mod tls;
 
