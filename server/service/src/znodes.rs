@@ -31,6 +31,7 @@ mod reason;
 mod restore;
 mod search;
 mod size;
+mod substitute_acl;
 mod usage;
 mod versions;
 mod view;
@@ -70,12 +71,10 @@ pub use batch::{Batch, ExportLines, Record};
 pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
 pub use export::Export;
 pub use follow::ZnodeSubscription;
-pub use import::{
-    ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, parse_substitute_acl,
-    substitute_hidden_digests,
-};
+pub use import::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES};
 pub use login::AclLogin;
 pub use menagerie_zookeeper::znodes::Counter;
+pub use substitute_acl::{parse_substitute_acl, substitute_hidden_digests};
 
 pub(crate) use self::error::ZnodeAccessError;
 pub(super) use self::{restore::RestoreTarget, search::search_pattern};

@@ -3,35 +3,32 @@
 //! Each write can be repeated after an interruption.
 
 mod access;
+mod delete;
+mod isolation;
 mod open;
 
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Role, Timestamp,
     error::AppError,
-    tenants::{
-        IsolationFact, Tenant, TenantQuota, allows_changes, is_everyone, is_open_to_writes,
-        tenants_root,
-    },
+    tenants::{Tenant, TenantQuota},
     znodes::{
         Acl, Stat, ZnodePath,
         change::{QuotaLimit, QuotaLimits},
     },
 };
 use menagerie_zookeeper::{
-    name_list::NameRange,
     session::Session,
     znodes::{ReadError, StatResult, Walk, Write, WriteError, quota},
 };
 
 use super::{
     Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes,
-    is_client_znode, join_limited,
+    join_limited,
 };
 use crate::sessions::global_rights;
 
 const ANY_VERSION: i32 = -1;
-const DELETES_PER_BATCH: usize = 500;
 
 /// A shared ensemble's tree, through a session of its super-user.
 pub(crate) struct SharedTree {
@@ -78,85 +75,6 @@ impl ZnodeService {
 }
 
 impl SharedTree {
-    /// Checks the ACLs above a chroot, and that of the quotas. An ancestor that is missing will be
-    /// created closed.
-    pub async fn check_acls(&self, chroot: &ZnodePath) -> Result<Vec<IsolationFact>> {
-        let mut facts = Vec::new();
-        for path in std::iter::successors(chroot.parent(), ZnodePath::parent) {
-            let acl = self.acl(&path).await?.unwrap_or_default();
-            if is_open_to_writes(&acl) {
-                facts.push(IsolationFact::AncestorOpen {
-                    is_parent: path.depth() + 1 == chroot.depth(),
-                    path,
-                });
-            } else if acl.iter().any(allows_changes) {
-                facts.push(IsolationFact::AncestorRestricted { path });
-            }
-        }
-        if facts.is_empty() {
-            facts.push(IsolationFact::AncestorsClosed);
-        }
-        let quotas = self.acl(&quota::storage_path(&ZnodePath::root())).await?;
-        facts.push(IsolationFact::QuotaTree {
-            is_open: quotas.is_some_and(|acl| is_open_to_writes(&acl)),
-        });
-        Ok(facts)
-    }
-
-    /// Returns the writes after which not everyone may write outside the chroots, or list the
-    /// tenants. Entries that name a user stay.
-    pub async fn closing_writes(&self) -> Result<Vec<Write>> {
-        let root = ZnodePath::root();
-        let readable =
-            [root.child("zookeeper"), quota::storage_path(&root), root].map(|path| (path, true));
-        let hidden =
-            [quota::storage_path(&tenants_root()), tenants_root()].map(|path| (path, false));
-        let mut writes = Vec::new();
-        for (path, stays_readable) in readable.into_iter().chain(hidden) {
-            let Some(acl) = self.acl(&path).await? else { continue };
-            let mut closed = acl.clone();
-            for entry in closed.iter_mut().filter(|entry| is_everyone(entry)) {
-                *entry = Acl {
-                    read: entry.read && stays_readable,
-                    write: false,
-                    create: false,
-                    delete: false,
-                    admin: false,
-                    ..entry.clone()
-                };
-            }
-            if closed != acl {
-                writes.push(Write::Acl {
-                    path,
-                    acl: closed.into(),
-                    version: ANY_VERSION,
-                    czxid: None,
-                });
-            }
-        }
-        Ok(writes)
-    }
-
-    /// Lists the first children of the root that belong to clients, without those in `known`.
-    pub async fn list_other_data(
-        &self,
-        known: &[ZnodePath],
-        limit: usize,
-    ) -> Result<Vec<ZnodePath>> {
-        let root = ZnodePath::root();
-        let names = self
-            .session
-            .names(&root, NameRange::default())
-            .await
-            .map_err(|error| self.to_error(error, &root))?;
-        Ok(names
-            .iter()
-            .map(|name| root.child(name))
-            .filter(|path| is_client_znode(path) && !known.contains(path))
-            .take(limit)
-            .collect())
-    }
-
     /// Returns `None` if the znode doesn't exist.
     pub async fn acl(&self, path: &ZnodePath) -> Result<Option<Vec<Acl>>> {
         match self.session.acl(path).await {
@@ -301,52 +219,6 @@ impl SharedTree {
             .confined_to(&tenant.chroot)
             .ok_or_else(|| Error::internal("could not use a tenant's chroot"))?;
         Ok(Export::of_member(tenant.name.clone(), session))
-    }
-
-    /// Deletes a chroot with its znodes and its quota. It is closed first, so that clients can't
-    /// bring a deleted branch back.
-    pub async fn delete(&self, chroot: &ZnodePath) -> Result<()> {
-        if self.acl(chroot).await?.is_some() {
-            self.write(&[Write::Acl {
-                path: chroot.clone(),
-                acl: closed_acl().into(),
-                version: ANY_VERSION,
-                czxid: None,
-            }])
-            .await?;
-        }
-        self.delete_subtree(chroot, &[]).await?;
-        self.delete_subtree(&quota::storage_path(chroot), &[]).await
-    }
-
-    /// Deletes what earlier quotas have left below a chroot's. A client could put a larger quota
-    /// there, which would take precedence.
-    pub async fn clear_below_quota(&self, chroot: &ZnodePath) -> Result<()> {
-        self.delete_subtree(&quota::storage_path(chroot), &quota_paths(chroot)).await
-    }
-
-    async fn delete_subtree(&self, root: &ZnodePath, kept: &[ZnodePath]) -> Result<()> {
-        let mut walk = Walk::new(root);
-        let mut ancestors: Vec<ZnodePath> = Vec::new();
-        let mut deletes = Vec::new();
-        loop {
-            let next =
-                walk.next(&self.session).await.map_err(|error| self.to_error(error, root))?;
-            while let Some(path) = ancestors
-                .pop_if(|ancestor| next.as_ref().is_none_or(|next| !ancestor.contains(next.path())))
-            {
-                if !kept.contains(&path) {
-                    deletes.push(Write::Delete { path, version: ANY_VERSION, czxid: None });
-                }
-            }
-            if next.is_none() || deletes.len() >= DELETES_PER_BATCH {
-                self.write(&std::mem::take(&mut deletes)).await?;
-            }
-            match next {
-                Some(step) => ancestors.push(step.path().clone()),
-                None => return Ok(()),
-            }
-        }
     }
 
     fn to_write_error(&self, error: WriteError) -> Error {

@@ -1,13 +1,13 @@
 //! Imports a tree. Existing znodes are left unchanged unless the caller asks to replace them.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+mod target;
 
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb, Zxid,
+    EnsembleName, Verb,
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
@@ -19,30 +19,26 @@ use menagerie_model::{
 };
 use menagerie_view::{
     requests::page::Submitted,
-    znodes::{
-        change::{acl_text::parse_acl, action::ZnodeAction},
-        import::ImportPage,
-    },
+    znodes::{change::action::ZnodeAction, import::ImportPage},
 };
 use menagerie_zookeeper::{
     name_list::NameRange,
     session::Session,
-    znodes::{Counter, ReadError, ReadOutcome, Write},
+    znodes::{Counter, ReadError, Write},
 };
 use serde_json::json;
 
+use self::target::{TargetState, find_closed_parent, find_unwritten_tables, read_target_states};
 use super::{
-    ZnodeAccessError, ZnodeService, acl_bytes,
+    ZnodeAccessError, ZnodeService,
     batch::Record,
     change::{ChangeRecord, blocked, invalid, is_client_znode, is_forbidden},
-    counters, join_limited, versions,
+    counters, versions,
 };
 
 /// The maximum size of a file imported through the web UI.
 pub const MAX_IMPORT_FILE_BYTES: usize = 2_000_000;
 const MAX_LISTED_CONFLICTS: usize = 20;
-/// The maximum total size of the copies of a substitute ACL in one batch of records.
-const MAX_SUBSTITUTED_BYTES: usize = 12 << 20;
 
 /// The result of an import or its dry run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -331,139 +327,4 @@ impl ZnodeService {
             .await?
             .map(|applied| applied.counters_behind))
     }
-}
-
-enum TargetState {
-    Missing,
-    Unreadable,
-    Same,
-    /// Has different data that a client or an operator relies on. Changing it requires typing its
-    /// name as confirmation.
-    Protected,
-    Different {
-        version: i32,
-        czxid: Zxid,
-    },
-}
-
-async fn read_target_states(
-    session: &Session,
-    records: &[Record],
-) -> Result<Vec<TargetState>, ReadError> {
-    let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
-    session.read_each(&paths, |index, outcome| Ok(classify(&records[index], outcome))).await
-}
-
-fn classify(record: &Record, outcome: ReadOutcome) -> TargetState {
-    match outcome {
-        ReadOutcome::Data(data, stat)
-            if record.has_data(data.as_deref()) && !record.is_ahead_of(&stat) =>
-        {
-            TargetState::Same
-        }
-        ReadOutcome::Data(_, stat) if stat.is_ephemeral() || !is_client_znode(&record.path) => {
-            TargetState::Protected
-        }
-        ReadOutcome::Data(_, stat) => {
-            TargetState::Different { version: stat.version, czxid: stat.czxid }
-        }
-        ReadOutcome::Denied => TargetState::Unreadable,
-        ReadOutcome::NotFound | ReadOutcome::Children(_) => TargetState::Missing,
-    }
-}
-
-/// Returns the versions that imported replicas expect of ClickHouse tables whose metadata came with
-/// an earlier batch or attempt.
-fn find_unwritten_tables(
-    records: &[Record],
-    existing: &[TargetState],
-    replace: bool,
-) -> BTreeMap<ZnodePath, i32> {
-    let imported = records
-        .iter()
-        .zip(existing)
-        .filter(|(_, state)| replace || matches!(state, TargetState::Missing | TargetState::Same));
-    let mut tables =
-        versions::find_expected(imported.map(|(record, _)| (&record.path, record.data.as_deref())));
-    tables.retain(|_, version| *version > 0);
-    for (record, state) in records.iter().zip(existing) {
-        if !matches!(state, TargetState::Same) {
-            tables.remove(&record.path);
-        }
-    }
-    tables
-}
-
-/// Returns a parent, among the created or the existing znodes, whose ACL wouldn't let the session
-/// create its children.
-async fn find_closed_parent(
-    session: &Session,
-    writes: &[Write],
-) -> Result<Option<ZnodePath>, ReadError> {
-    let mut created: HashMap<&ZnodePath, &[Acl]> = HashMap::new();
-    let mut existing = BTreeSet::new();
-    for write in writes {
-        let Write::Create { path, acl, .. } = write else { continue };
-        let parent = AclPermission::Create.checked_at(path);
-        match created.get(&parent) {
-            Some(parent_acl) if refuses_children(session, parent_acl) => return Ok(Some(parent)),
-            Some(_) => {}
-            None => _ = existing.insert(parent),
-        }
-        created.insert(path, acl);
-    }
-    let checks = existing.into_iter().map(|parent| keep_if_closed(session, parent)).collect();
-    Ok(join_limited(checks).await?.into_iter().flatten().next())
-}
-
-async fn keep_if_closed(
-    session: &Session,
-    parent: ZnodePath,
-) -> Result<Option<ZnodePath>, ReadError> {
-    match session.acl(&parent).await {
-        Ok(acl) => Ok(refuses_children(session, &acl).then_some(parent)),
-        // An earlier batch would create it, or its ACL is hidden.
-        Err(ReadError::NoNode | ReadError::NoAuth) => Ok(None),
-        Err(error) => Err(error),
-    }
-}
-
-fn refuses_children(session: &Session, acl: &[Acl]) -> bool {
-    session.identity.is_denied(acl, |entry| entry.create)
-}
-
-/// Parses the ACL entries that replace hidden digests. Empty text gives no entries.
-pub fn parse_substitute_acl(text: &str) -> Result<Vec<Acl>> {
-    let invalid_acl = |error| invalid((Field::Acl, FieldError::Znode(error)));
-    let acl = parse_acl(text).map_err(invalid_acl)?;
-    // `auth` would expand to the identity of the restoring session.
-    if let Some(entry) = acl.iter().find(|entry| entry.scheme == "auth") {
-        return Err(invalid_acl(ZnodeInputError::bad_acl_entry(&entry.to_string())));
-    }
-    if acl.iter().any(Acl::is_masked) {
-        Err(invalid_acl(ZnodeInputError::NotADigest))
-    } else {
-        Ok(acl)
-    }
-}
-
-/// Replaces hidden digests with `substitute`, and returns the number of records changed.
-pub fn substitute_hidden_digests(records: &mut [Record], substitute: &[Acl]) -> Result<u64> {
-    let mut hidden: Vec<_> = records
-        .iter_mut()
-        .filter(|record| !substitute.is_empty() && record.has_hidden_digests())
-        .collect();
-    let bytes = acl_bytes(substitute) as u64;
-    let max = (MAX_SUBSTITUTED_BYTES / hidden.len().max(1)) as u64;
-    if bytes > max {
-        return Err(invalid((
-            Field::Acl,
-            FieldError::Znode(ZnodeInputError::TooLong { bytes, max }),
-        )));
-    }
-    for record in &mut hidden {
-        record.acl.retain(|entry| !entry.is_masked());
-        record.acl.extend_from_slice(substitute);
-    }
-    Ok(hidden.len() as u64)
 }
