@@ -10,6 +10,8 @@
 mod cache;
 mod connected;
 mod counters;
+mod lists;
+mod load;
 mod outsiders;
 mod owners;
 mod readable;
@@ -26,26 +28,17 @@ use std::{
 };
 
 use futures::future::BoxFuture;
-use menagerie_core::{
-    clock::Clock,
-    config::Config,
-    context::RequestContext,
-    error::{Error, LogError, Result},
-};
+use menagerie_core::{clock::Clock, config::Config, context::RequestContext, error::Result};
 use menagerie_kubernetes::Clusters;
-use menagerie_model::{
-    EnsembleName, Timestamp, Verb, ensemble::client::KnownClient, znodes::ZnodePath,
-};
+use menagerie_model::{EnsembleName, Verb, ensemble::client::KnownClient};
 use menagerie_state::FleetState;
 use menagerie_store::Store;
 use menagerie_view::ensemble::{
     client::{ClientSession, Clients},
-    client_load::{ClientLoad, LoadFigures, LoadQuery, Watches},
+    client_load::Watches,
 };
 use menagerie_zookeeper::clients::PathsBySession;
 use parking_lot::Mutex;
-use tokio::time::timeout;
-use tracing::{Instrument, info};
 use typed_builder::TypedBuilder;
 
 use self::{
@@ -58,17 +51,13 @@ use self::{
 };
 use crate::{lookup::Lookup, sessions::SessionService};
 
-const MAX_PATHS: usize = 10;
 /// The maximum age of a cached list.
 const MAX_AGE: Duration = Duration::from_secs(2);
 /// The same for a page's periodic refresh. Otherwise one busy lock has every member list all its
 /// sessions and ephemerals at each.
 const MAX_REFRESH_AGE: Duration = Duration::from_secs(30);
-/// How often members with many watches list them at most, and for how long the result is shown.
-const MIN_COUNT_INTERVAL: Duration = Duration::from_secs(60);
+/// For how long a requested count of watches is shown.
 const MAX_COUNT_AGE: Duration = Duration::from_secs(600);
-/// The live view does without writes if the shipped logs take longer.
-const WRITES_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Counts each session's writes per second. The shipped logs have them, and backups lie above this
 /// service, so the caller brings the count. It runs only if it is needed.
@@ -130,61 +119,6 @@ impl ClientService {
         Ok(clients)
     }
 
-    /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of
-    /// watches and ephemeral znodes.
-    pub(crate) async fn get_client_load(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        query: &LoadQuery,
-        is_refresh: bool,
-        write_rates: WriteRates<'_>,
-    ) -> Result<ClientLoad> {
-        let readable = self.readable(cx, name)?;
-        let is_tenant = readable.tenant.is_some();
-        if let Ok(offered_ms) = query.count_watches.parse()
-            && !is_tenant
-        {
-            Box::pin(self.count_all_watches(cx, name, Timestamp::from_ms(offered_ms))).await?;
-        }
-        let counters = async {
-            if is_tenant {
-                return None;
-            }
-            Some(Box::pin(self.read_counters(name)).await)
-        };
-        let ((Clients { sessions, unreachable, max_per_address, at }, watches), counters) = tokio::join!(
-            Box::pin(self.clients_with_watches(&readable, is_refresh, write_rates)),
-            counters
-        );
-        let paths = counters.as_ref().and_then(|counters| counters.paths.as_ref());
-        let paths = paths.map(|paths| {
-            paths
-                .iter()
-                .filter(|load| readable.contains(load.path.as_str()))
-                .take(MAX_PATHS)
-                .cloned()
-                .collect()
-        });
-        let total = LoadFigures::sum(sessions.iter().filter(|session| !session.is_own));
-        let (workloads, more_workloads) = workloads::group(sessions, query);
-        let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
-        let watches = match counters {
-            Some(counters) => Watches { total: counters.watches, can_count, ..watches },
-            None => Watches::default(),
-        };
-        Ok(ClientLoad {
-            total,
-            workloads,
-            more_workloads,
-            paths,
-            watches,
-            unreachable,
-            max_per_address,
-            at,
-        })
-    }
-
     /// Lists the other clients that aren't known to use the TLS port, with their pods.
     pub(crate) async fn plaintext_clients(
         &self,
@@ -241,50 +175,6 @@ impl ClientService {
         (clients, describe_watches(&listed, requested.as_deref()))
     }
 
-    /// Has the members with many watches list them. That disturbs their clients, so it takes the
-    /// right to restart a member.
-    ///
-    /// A count since `offered_at` suffices, and an old offer has lapsed. So a link that is reloaded
-    /// or shared disturbs them only once.
-    async fn count_all_watches(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        offered_at: Timestamp,
-    ) -> Result<()> {
-        let age = Duration::from_millis(self.clock.now().ms().abs_diff(offered_at.ms()));
-        if age >= MAX_COUNT_AGE {
-            return Ok(());
-        }
-        cx.authorize_at(Verb::ZnodeRead, name, &ZnodePath::root())?;
-        cx.authorize(Verb::Restart, name)?;
-        let listed = self.read_watches(name, MAX_AGE).await;
-        let mut crowded = self.client_sources(name);
-        crowded
-            .retain(|source| matches!(listed.get(source.pod()), Some(MemberWatches::Crowded(_))));
-        if crowded.is_empty() {
-            return Ok(());
-        }
-        let service = self.clone();
-        let name = name.clone();
-        // If the request's end cancelled this, each reload would stall the members again.
-        let count = async move {
-            let take = |_| async {
-                let requested = RequestedCount::take(&crowded, service.clock.now()).await;
-                info!(
-                    ensemble = %name,
-                    took_ms = requested.count.took_ms,
-                    "listed all watches on request"
-                );
-                requested
-            };
-            service.cache.requested_watches.0.get(&name, age.max(MIN_COUNT_INTERVAL), take).await;
-        };
-        tokio::spawn(count.in_current_span())
-            .await
-            .map_err(|error| Error::internal("could not count the watches").with_source(error))
-    }
-
     /// Lists all clients of the members without resolving their pods, which would cost a Kubernetes
     /// request per address.
     async fn connected_clients(&self, readable: &Readable, max_age: Duration) -> Clients {
@@ -321,78 +211,6 @@ impl ClientService {
             max_per_address: reading.max_per_address,
             at: reading.at,
         }
-    }
-
-    async fn read_sessions(&self, name: &EnsembleName, max_age: Duration) -> Arc<Reading> {
-        let take = |previous: Option<Arc<Reading>>| async move {
-            Reading::take(&self.client_sources(name), previous.as_deref(), self.clock.now()).await
-        };
-        self.cache.sessions.get(name, max_age, take).await
-    }
-
-    /// Reads twice unless there is a recent reading to compare with.
-    async fn read_session_rates(&self, name: &EnsembleName) -> Arc<Reading> {
-        let reading = self.read_sessions(name, MAX_AGE).await;
-        if reading.is_first { self.read_sessions(name, Duration::ZERO).await } else { reading }
-    }
-
-    /// Reads twice unless there is a recent reading to compare with.
-    async fn read_counters(&self, name: &EnsembleName) -> Arc<Counters> {
-        let cache = &self.cache.counters;
-        let take = |previous: Option<Arc<Counters>>| async move {
-            Counters::take(&self.client_sources(name), previous.as_deref()).await
-        };
-        let counters = cache.get(name, MAX_AGE, take).await;
-        if counters.is_first { cache.get(name, Duration::ZERO, take).await } else { counters }
-    }
-
-    /// Asks one member, because each knows the ephemeral znodes of all sessions.
-    async fn read_ephemerals(
-        &self,
-        name: &EnsembleName,
-        max_age: Duration,
-    ) -> Arc<Option<PathsBySession>> {
-        let list = |_| async move {
-            for source in self.client_sources(name) {
-                if let Some(paths) = source.ephemerals().await {
-                    return Some(paths);
-                }
-            }
-            None
-        };
-        self.cache.ephemerals.get(name, max_age, list).await
-    }
-
-    /// They aren't counted by path, so only a viewer who may read everything gets them.
-    async fn read_write_rates(
-        &self,
-        name: &EnsembleName,
-        readable: &Readable,
-        write_rates: WriteRates<'_>,
-    ) -> Arc<Option<HashMap<i64, f64>>> {
-        if !readable.is_everything() {
-            return Arc::new(None);
-        }
-        let read = |_| async move {
-            let rates = timeout(WRITES_TIMEOUT, write_rates)
-                .await
-                .ok_or_debug("could not count writes in time")?;
-            rates.ok_or_debug("could not count the recent writes")?
-        };
-        self.cache.write_rates.get(name, MAX_REFRESH_AGE, read).await
-    }
-
-    async fn read_watches(
-        &self,
-        name: &EnsembleName,
-        max_age: Duration,
-    ) -> Arc<HashMap<String, MemberWatches>> {
-        self.cache
-            .watches
-            .get(name, max_age, |_| async move {
-                watches::list_if_few(&self.client_sources(name)).await
-            })
-            .await
     }
 
     async fn resolve_client_pods(&self, name: &EnsembleName, sessions: &mut [ClientSession]) {
