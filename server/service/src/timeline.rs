@@ -1,23 +1,19 @@
 //! An ensemble's history: its events, its metrics and its state at a given time. The history
 //! outlives the ensemble.
 
+mod markers;
+mod series;
 pub(crate) mod time_window;
 
-use std::{cmp::Reverse, collections::HashSet, ops::Range, sync::Arc};
+use std::{cmp::Reverse, ops::Range, sync::Arc};
 
 use menagerie_core::{
-    clock::Clock,
-    config::{Config, PrometheusConfig},
-    context::RequestContext,
-    error::{LogError, Result},
-    time_zone::Zone,
+    clock::Clock, config::Config, context::RequestContext, error::Result, time_zone::Zone,
 };
-use menagerie_integrations::prometheus::Prometheus;
 use menagerie_model::{
     EnsembleName, MyId, Timestamp, Verb,
-    operations::OperationRow,
     timeline::{
-        Entry, Event, Marker,
+        Event,
         past::PastState,
         series::{Metric, Series},
     },
@@ -26,13 +22,16 @@ use menagerie_model::{
 use menagerie_state::timeline::{events_between, rank_suspects};
 use menagerie_store::Store;
 use menagerie_view::timeline::{
-    Entries, OVERVIEW_METRICS, PathSeries, PointInTime, TimelinePage, TimelineQuery,
+    Entries, PointInTime, TimelinePage, TimelineQuery,
     incident::{Incident, group_by_incident, truncate_groups},
     range::CHART_POINTS,
 };
 use typed_builder::TypedBuilder;
 
-use self::time_window::{page_window, resolve_window, starting_at};
+use self::{
+    markers::{marked_entries, operations_in},
+    time_window::{page_window, resolve_window, starting_at},
+};
 use crate::{input::time::parse_time, lookup::Lookup};
 
 /// Entries per page; the console counts an incident as one. Markers, incidents and causes are
@@ -41,9 +40,6 @@ const PAGE_SIZE: u32 = 50;
 const MAX_SEARCHED_ENTRIES: u32 = 500;
 /// The maximum number of entries on a page of the console, including those inside incidents.
 const MAX_SHOWN_ENTRIES: usize = 200;
-/// The paths that are charted, and those that are read to choose them.
-const MAX_CHARTED_PATHS: usize = 5;
-const MAX_READ_PATHS: i64 = 20;
 /// The time for which recent metrics may be missing, because they are written after their minute
 /// ends.
 const WRITE_DELAY_MS: i64 = 2 * MINUTE;
@@ -145,27 +141,6 @@ impl TimelineService {
         })
     }
 
-    /// Returns the last hour of the overview's metrics, or `None` if Postgres is unavailable.
-    pub async fn get_overview_series(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-    ) -> Result<Option<Series>> {
-        cx.authorize(Verb::View, name)?;
-        self.lookup.status_of(name)?;
-        let hour = Series::new(self.clock.now().floor(MINUTE).plus_ms(-HOUR), HOUR, MINUTE);
-        let Some(mut series) = self
-            .store
-            .read_series(name, hour)
-            .await
-            .ok_or_debug("could not read the last hour's series")
-        else {
-            return Ok(None);
-        };
-        series.lines.retain(|line| OVERVIEW_METRICS.contains(&line.metric));
-        Ok(Some(series.without_before(self.lookup.timeline_start(&cx.rights(), name))))
-    }
-
     /// Returns the pods of the present members. A deleted ensemble has none.
     pub(crate) fn member_pods(&self, name: &EnsembleName) -> Vec<(String, MyId)> {
         self.lookup
@@ -174,89 +149,6 @@ impl TimelineService {
             .flat_map(|status| &status.members)
             .map(|member| (member.pod.clone(), member.myid))
             .collect()
-    }
-
-    /// Returns the metrics of the members, and of the busiest paths.
-    pub async fn get_series(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        query: &TimelineQuery,
-    ) -> Result<(Series, Vec<PathSeries>)> {
-        let window = self.timeline_window(cx, name, query).await?;
-        let (series, _) =
-            self.load_series(name, self.lookup.timeline_start(&cx.rights(), name), window).await?;
-        let paths = self.load_paths(cx, name, &series).await?;
-        Ok((series, paths))
-    }
-
-    /// Reads the busiest top-level znodes that the caller may read whole, in the intervals of
-    /// `window`.
-    async fn load_paths(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        window: &Series,
-    ) -> Result<Vec<PathSeries>> {
-        let rights = cx.rights();
-        if !rights.may(Verb::ZnodeRead, name) {
-            return Ok(Vec::new());
-        }
-        let readable: Vec<String> =
-            rights.paths(Verb::ZnodeRead, name).into_iter().map(String::from).collect();
-        let only = if readable == ["/"] { None } else { Some(readable.as_slice()) };
-        let since = self.lookup.timeline_start(&rights, name);
-        let mut paths = Vec::new();
-        for path in self.store.series_paths(name, window.span(), only, MAX_READ_PATHS).await? {
-            let series = self
-                .store
-                .read_path_series(name, &path, Series { lines: Vec::new(), ..*window })
-                .await?
-                .without_before(since);
-            paths.push(PathSeries { path, series });
-        }
-        let peak = |path: &PathSeries| {
-            path.series.lines.iter().flat_map(|line| line.values.iter().flatten()).copied().max()
-        };
-        paths.retain(|path| peak(path).is_some());
-        paths.sort_by_key(|path| Reverse(peak(path)));
-        paths.truncate(MAX_CHARTED_PATHS);
-        // A path keeps its colour while the ranks change.
-        paths.sort_by(|a, b| a.path.cmp(&b.path));
-        Ok(paths)
-    }
-
-    /// Reads the stored metrics, and fills gaps from Prometheus if the range exceeds a day. Also
-    /// returns whether that query failed.
-    async fn load_series(
-        &self,
-        name: &EnsembleName,
-        since: Timestamp,
-        window: Series,
-    ) -> Result<(Series, bool)> {
-        let mut series = self.store.read_series(name, window).await?;
-        let source = match self.backfill_source(name, &series) {
-            Some(source) if has_gaps(&series) => Some(source),
-            _ => None,
-        };
-        let Some((source, status)) = source.zip(self.lookup.status_of(name).ok()) else {
-            return Ok((series.without_before(since), false));
-        };
-        let pods: Vec<_> =
-            status.members.iter().map(|member| (member.pod.as_str(), member.myid)).collect();
-        let past = Prometheus(source).history(&name.namespace, &pods, &series).await;
-        if let Ok(past) = &past {
-            series.fill_gaps(past);
-        }
-        Ok((series.without_before(since), past.is_err()))
-    }
-
-    fn backfill_source(&self, name: &EnsembleName, series: &Series) -> Option<&PrometheusConfig> {
-        if series.step_ms * CHART_POINTS > DAY {
-            self.config.prometheus_for(&name.cluster)
-        } else {
-            None
-        }
     }
 
     /// Lists events, newest first.
@@ -390,76 +282,4 @@ fn data_start(entries: &Entries, series: &Series) -> Option<Timestamp> {
         series.lines.iter().filter_map(|line| line.values.iter().position(Option::is_some));
     let measured_at = series.at(first_points.min()?);
     Some(entries.items.last().map_or(measured_at, |(at, _)| measured_at.min(*at)))
-}
-
-fn operations_in(entries: &[Entry]) -> Vec<OperationRow> {
-    entries
-        .iter()
-        .filter_map(|(_, event)| match event {
-            Event::Operation(row) => Some(row.clone()),
-            _ => None,
-        })
-        .collect()
-}
-
-/// Returns the first event for each marker and point of `series`, oldest first. The band of an
-/// operation stands for the changes during it.
-fn marked_entries(entries: &[Entry], operations: &[OperationRow], series: &Series) -> Vec<Entry> {
-    let mut taken = HashSet::new();
-    let mut marked = Vec::new();
-    for (at, event) in entries.iter().rev() {
-        let Some(marker) = event.marker() else { continue };
-        let is_shown = marker == Marker::Fault || !is_in_band(operations, *at);
-        if is_shown && taken.insert((marker, series.point(*at))) {
-            marked.push((*at, event.clone()));
-        }
-    }
-    marked
-}
-
-fn is_in_band(operations: &[OperationRow], at: Timestamp) -> bool {
-    operations.iter().any(|row| {
-        row.requested_at.floor_to_second() <= at && row.ended_at.is_none_or(|end| at <= end)
-    })
-}
-
-/// Returns whether any point but the last has no measurement.
-fn has_gaps(series: &Series) -> bool {
-    series.peaks(Metric::Znodes).iter().rev().skip(1).any(Option::is_none)
-}
-
-#[cfg(test)]
-mod tests {
-    use menagerie_model::{
-        OperationId, actions::ActionKind, operations::OperationState, timeline::MemberEvent,
-    };
-
-    use super::*;
-
-    #[test]
-    fn operation_hides_the_markers_of_its_changes_but_not_of_faults() {
-        let at = |minute: i64| Timestamp::from_ms(minute * MINUTE);
-        let member = |minute, event| (at(minute), Event::Member { pod: "zk-0".into(), event });
-        let restart = OperationRow {
-            id: OperationId("1".into()),
-            ensemble: EnsembleName::new("alpha", "orders", "zk"),
-            action: ActionKind::Restart,
-            sizes: None,
-            state: OperationState::Succeeded,
-            done: 1,
-            steps: 1,
-            requested_by: "mei".into(),
-            requested_at: at(10).plus_ms(500),
-            ended_at: Some(at(20)),
-        };
-        let entries = [
-            member(21, MemberEvent::PodDeleted),
-            member(15, MemberEvent::Restarted(None)),
-            member(12, MemberEvent::PodDeleted),
-            (at(10), Event::Operation(restart)),
-        ];
-        let marked =
-            marked_entries(&entries, &operations_in(&entries), &Series::new(at(0), HOUR, MINUTE));
-        assert_eq!(marked.into_iter().map(|(time, _)| time).collect::<Vec<_>>(), [at(15), at(21)]);
-    }
 }
