@@ -5,13 +5,13 @@
 //! stored credentials go.
 
 mod allowed;
+mod hosts;
 mod tree;
 
-use std::{net::IpAddr, num::NonZeroU16, sync::Arc, time::Duration};
+use std::{num::NonZeroU16, sync::Arc, time::Duration};
 
-use futures::future::join_all;
 use menagerie_core::{
-    addresses::{AllowList, ConnectString, EnsembleAddress, HostPort},
+    addresses::{AllowList, ConnectString, EnsembleAddress},
     clock::Clock,
     config::Config,
     context::RequestContext,
@@ -32,7 +32,6 @@ use menagerie_view::addresses::{AddressForm, AddressRow, AddressesPage, TreeChoi
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tokio::{
-    net::lookup_host,
     sync::Notify,
     time::{sleep, timeout},
 };
@@ -42,9 +41,8 @@ use uuid::Uuid;
 use self::tree::TreeProof;
 use crate::{access::AccessService, input::invalid, sessions::SessionService};
 
-const RESOLVE_TIMEOUT: Duration = Duration::from_secs(3);
-/// The most addresses that are taken from one name.
-const MAX_IPS: usize = 32;
+pub use self::hosts::resolve;
+
 /// How long a change waits until this replica shows it. The first look at servers that don't
 /// respond takes most of that.
 const SHOW_TIMEOUT: Duration = Duration::from_secs(15);
@@ -70,12 +68,6 @@ struct AddressPlan {
     after: StoredAddress,
     /// `Same` or `New`, if a changed address isn't proven to lead to the same tree.
     tree: Option<TreeChoice>,
-}
-
-/// An entry of a connect string with its IP addresses, all of which are allowed.
-struct ResolvedHost {
-    entry: HostPort,
-    ips: Vec<IpAddr>,
 }
 
 impl AddressService {
@@ -233,42 +225,6 @@ impl AddressService {
         Ok(AddressPlan { before: Some(before.clone()), after, tree })
     }
 
-    async fn check_hosts(&self, address: &EnsembleAddress) -> Result<Vec<ResolvedHost>> {
-        let allowed = AllowList::Only(self.store.allowed_addresses().await?);
-        let hosts = &address.connect_string.hosts;
-        let resolved = join_all(hosts.iter().map(|entry| resolve(&entry.host))).await;
-        // One name that doesn't resolve may be that of a lost server.
-        if let Some(first) = hosts.first()
-            && resolved.iter().all(Vec::is_empty)
-        {
-            return Err(refusal(
-                Field::ConnectString,
-                AddressError::Unresolved(first.host.clone()),
-            ));
-        }
-        for (entry, ips) in hosts.iter().zip(&resolved) {
-            let ports =
-                [(Field::ConnectString, Some(entry.port)), (Field::AdminPort, address.admin_port)];
-            for (field, port) in ports.into_iter().filter_map(|(field, port)| Some((field, port?)))
-            {
-                if let Some(ip) = ips.iter().find(|ip| !allowed.admits(&entry.host, **ip, port)) {
-                    // A name can't allow loopback, so the error names what has to be listed.
-                    let host = if ip.is_loopback() { ip.to_string() } else { entry.host.clone() };
-                    return Err(refusal(
-                        field,
-                        AddressError::NotAllowed(HostPort { host, port }.to_string()),
-                    ));
-                }
-            }
-        }
-        Ok(hosts
-            .iter()
-            .cloned()
-            .zip(resolved)
-            .map(|(entry, ips)| ResolvedHost { entry, ips })
-            .collect())
-    }
-
     async fn change(&self, change: AddressChange<'_>, intent: &AuditIntent) -> Result<()> {
         if !self.store.change_addresses(change, intent).await? {
             return Err(Error::new(
@@ -318,28 +274,6 @@ impl AddressService {
             is_new_tree: false,
         }
     }
-}
-
-/// Returns the addresses of a host in order, or none if it doesn't resolve.
-///
-/// Like Java's client, it prefers IPv4. A server with both kinds would otherwise count twice.
-pub async fn resolve(host: &str) -> Vec<IpAddr> {
-    let found = timeout(RESOLVE_TIMEOUT, lookup_host((host, 0)))
-        .await
-        .unwrap_or_else(|elapsed| Err(elapsed.into()));
-    let mut ips: Vec<IpAddr> = found
-        .ok_or_debug("could not resolve a host")
-        .into_iter()
-        .flatten()
-        .map(|address| address.ip().to_canonical())
-        .collect();
-    if ips.iter().any(IpAddr::is_ipv4) {
-        ips.retain(IpAddr::is_ipv4);
-    }
-    ips.sort_unstable();
-    ips.dedup();
-    ips.truncate(MAX_IPS);
-    ips
 }
 
 fn parse_form(form: &AddressForm) -> Result<EnsembleAddress> {

@@ -5,7 +5,7 @@ use menagerie_core::{
     observed::Endpoint,
 };
 
-use super::{AddressService, ResolvedHost};
+use super::{AddressService, hosts::ResolvedHost};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum TreeProof {
