@@ -46,6 +46,7 @@ mod prune;
 mod recreated;
 mod reflect;
 mod security;
+mod selectors;
 mod template_diff;
 mod tenant_secret;
 mod watcher;

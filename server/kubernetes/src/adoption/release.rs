@@ -20,7 +20,7 @@ use menagerie_model::{
 use super::LiveSet;
 use crate::{
     Cluster, MANAGE_NETWORK_POLICY, WriteError, deployer, mark,
-    reflect::{budget_covers, service_selects},
+    selectors::{budget_covers, service_selects},
     write::with_timeout,
 };
 

@@ -26,7 +26,7 @@ use crate::{
     bundle::adopted::{MIN_ZXID_KEY, ROUND_KEY},
     deployer, mark,
     preflight::references::required_references,
-    reflect::service_selects,
+    selectors::service_selects,
     write::{patch_params, with_timeout},
 };
 

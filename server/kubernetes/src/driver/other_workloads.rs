@@ -20,7 +20,7 @@ use super::{
 };
 use crate::{
     pod::Pod,
-    reflect::{matches_labels, service_selector},
+    selectors::{matches_labels, service_selector},
 };
 
 /// The label that distinguishes a Deployment's ReplicaSets.

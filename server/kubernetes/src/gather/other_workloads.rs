@@ -10,7 +10,7 @@ use crate::{
     Cluster, driver,
     driver::Workload,
     pod::{Pod, VolumeKind},
-    reflect::{matches_labels, service_selector},
+    selectors::{matches_labels, service_selector},
 };
 
 impl Cluster {

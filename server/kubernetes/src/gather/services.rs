@@ -7,7 +7,7 @@ use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Service};
 use crate::{
     Cluster, driver,
     pod::Pod,
-    reflect::{selects, service_selector},
+    selectors::{selects, service_selector},
 };
 
 impl Cluster {

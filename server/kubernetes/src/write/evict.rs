@@ -12,7 +12,7 @@ use menagerie_model::Uid;
 use serde_json::json;
 
 use super::{DeleteOutcome, REQUEST_TIMEOUT, WriteError};
-use crate::{Cluster, permissions::EVICT, reflect::budget_covers};
+use crate::{Cluster, permissions::EVICT, selectors::budget_covers};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EvictOutcome {
