@@ -8,16 +8,16 @@ mod ensembles;
 mod evidence;
 mod paths;
 mod probes;
+mod reports;
 
 use std::{
     collections::{HashMap, HashSet},
     sync::Arc,
 };
 
-use menagerie_core::observed::{CommittedConfig, ObservedEnsemble, StoredConfig, TenantReport};
+use menagerie_core::observed::{ObservedEnsemble, StoredConfig};
 use menagerie_model::{
-    EnsembleKind, EnsembleName, EnsembleStatus, Health, MyId, Timestamp, Uid,
-    ensemble::{client_problem::ClientReport, finding::Finding},
+    EnsembleKind, EnsembleName, EnsembleStatus, Health, Timestamp, ensemble::finding::Finding,
     timeline::past::PastState,
 };
 use parking_lot::{Mutex, MutexGuard, RwLock};
@@ -200,95 +200,6 @@ impl FleetState {
         is_healthy && status.since.plus_ms(CALM_AFTER_MS) <= now
     }
 
-    /// Records the voting view that a member has just reported.
-    pub fn set_voting_view(&self, name: &EnsembleName, view: Vec<MyId>, now: Timestamp) {
-        let is_known = self.write(|ensembles| {
-            let Some(entry) = ensembles.get_mut(name) else { return false };
-            entry.reported.voting_view = Some((now, view));
-            true
-        });
-        if is_known {
-            self.refresh(name, now);
-        }
-    }
-
-    /// Replaces what was measured about the clients of the ensemble with this UID.
-    pub fn set_client_reports(
-        &self,
-        name: &EnsembleName,
-        uid: &Uid,
-        reports: Vec<ClientReport>,
-        now: Timestamp,
-    ) {
-        let has_changed = self.write(|ensembles| {
-            let Some(entry) = ensembles.get_mut(name) else { return false };
-            if entry.observed.uid != *uid || entry.reported.clients == reports {
-                return false;
-            }
-            entry.reported.clients = reports;
-            true
-        });
-        if has_changed {
-            self.refresh(name, now);
-        }
-    }
-
-    /// Replaces the result of the last check of the tenant with this UID.
-    pub fn set_tenant_report(
-        &self,
-        name: &EnsembleName,
-        uid: &Uid,
-        report: TenantReport,
-        now: Timestamp,
-    ) {
-        self.write(|ensembles| {
-            if let Some(entry) = ensembles.get_mut(name).filter(|entry| entry.observed.uid == *uid)
-            {
-                entry.reported.tenant = Some(report);
-            }
-        });
-        self.refresh(name, now);
-    }
-
-    /// Records the committed configuration that was just read. It determines which members belong
-    /// to the ensemble.
-    pub fn set_config(&self, name: &EnsembleName, config: CommittedConfig, now: Timestamp) {
-        let changed = self.write(|ensembles| ensembles.apply_config(name, config));
-        self.refresh_or_remove(changed, now);
-    }
-
-    /// Returns the hosts in the committed configuration. Empty if it hasn't been read.
-    pub fn server_hosts(&self, name: &EnsembleName) -> Vec<String> {
-        self.read(|ensembles| {
-            let config = ensembles.get(name).and_then(|entry| entry.reported.config.as_ref());
-            config
-                .map(|config| config.servers().map(|(_, host, _)| host.to_owned()).collect())
-                .unwrap_or_default()
-        })
-    }
-
-    /// Records whether the package's publicly known default password gives super-user access to an
-    /// ensemble.
-    pub fn set_default_login_works(&self, name: &EnsembleName, works: bool, now: Timestamp) {
-        self.write(|ensembles| {
-            if let Some(entry) = ensembles.get_mut(name) {
-                Arc::make_mut(&mut entry.observed).default_password_works = Some(works);
-            }
-        });
-        self.refresh(name, now);
-    }
-
-    /// Records whether the settings of an ensemble created by Menagerie leave the AdminServer's
-    /// snapshot endpoint open.
-    pub fn set_snapshots_open(&self, name: &EnsembleName, is_open: bool, now: Timestamp) {
-        self.write(|ensembles| {
-            if let Some(entry) = ensembles.get_mut(name) {
-                Arc::make_mut(&mut entry.observed).startup.snapshots_open = is_open;
-            }
-        });
-        self.refresh(name, now);
-    }
-
     /// Recomputes an ensemble's status. Even without new input, a response may have expired.
     pub fn refresh(&self, name: &EnsembleName, now: Timestamp) {
         self.refresh_locked(&self.refresh_lock.lock(), name, now);
@@ -411,6 +322,8 @@ fn without_pod_verdict(mut status: EnsembleStatus, since: Timestamp) -> Ensemble
 
 #[cfg(test)]
 mod tests {
+    use menagerie_model::Uid;
+
     use super::*;
     use crate::projection::fixtures::ensemble;
 
