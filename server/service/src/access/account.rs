@@ -1,9 +1,10 @@
-//! Sign-in, sign-out and creation of the first administrator.
+//! Sign-in and sign-out.
 //!
 //! Passwords are verified only here. They are never logged, stored or forwarded.
 
 mod activity;
 mod authenticate;
+mod first_admin;
 mod group_expiry;
 mod oidc;
 mod password;
@@ -12,43 +13,32 @@ mod web_session;
 use std::{
     net::{IpAddr, Ipv6Addr},
     sync::{Arc, atomic::AtomicBool},
-    time::{Duration, Instant},
+    time::Instant,
 };
 
 use menagerie_core::{
     clock::Clock,
-    config::{FirstAdminConfig, SessionConfig},
+    config::SessionConfig,
     context::{AccessCache, Denials, RequestContext},
     error::{Error, Result},
 };
 use menagerie_integrations::oidc::OidcProvider;
-use menagerie_model::{
-    Timestamp,
-    access::{AccountKind, Binding, Role, Scope},
-    audit::AuditAction,
-    error::AppError,
-};
+use menagerie_model::{Timestamp, audit::AuditAction, error::AppError};
 use menagerie_store::{Account, Attempt, AuditIntent, AuditOutcome, Store};
 use parking_lot::Mutex;
-use secrecy::{ExposeSecret, SecretString};
+use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 use tokio::sync::watch;
-use tracing::{info, warn};
+use tracing::warn;
 use uuid::Uuid;
 
 use self::{activity::ActivityBuffer, password::Passwords};
-use super::{secret, validate};
 
 pub use crate::audit::Visitor;
 
 pub use menagerie_integrations::oidc::CallbackParams;
 pub use web_session::{USER_KEY, WebSessions};
 
-/// The lifetime of a link that creates the first administrator. A restart issues a new link.
-const SETUP_LINK_TTL_MS: i64 = 86_400_000;
-/// The interval between checks for the first account.
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Maximum characters of a submitted name that a sign-in's audit record keeps.
 const MAX_AUDITED_NAME_LEN: usize = 100;
 
@@ -218,98 +208,6 @@ impl Accounts {
                 "signed out without an audit record: {}",
                 error.chain()
             );
-        }
-    }
-
-    /// Creates the first administrator if no account exists. Idempotent.
-    pub async fn ensure_first_admin(&self, config: &FirstAdminConfig) -> Result<()> {
-        if self.store.has_accounts().await? {
-            return self.refresh().await;
-        }
-        let password = config.read_password().map_err(|e| {
-            Error::internal("could not read the first administrator's password").with_source(e)
-        })?;
-        validate::password(password.expose_secret())?;
-        let hash = self.passwords.hash(password).await?;
-        if self.store.ensure_first_admin(&config.name, &hash, self.clock.now()).await? {
-            info!(account.name = config.name, "created the first administrator `{}`", config.name);
-        }
-        self.refresh().await
-    }
-
-    /// Stores a link for creating the first administrator, and returns its secret. Returns `None`
-    /// if an account exists.
-    pub async fn create_setup_link(&self) -> Result<Option<String>> {
-        self.refresh().await?;
-        if self.store.has_accounts().await? {
-            return Ok(None);
-        }
-        let link_secret = secret::generate_url_safe();
-        self.store
-            .add_setup_link(
-                &secret::sha256(&link_secret),
-                self.clock.now().plus_ms(SETUP_LINK_TTL_MS),
-            )
-            .await?;
-        Ok(Some(link_secret))
-    }
-
-    /// Creates the first administrator through a setup link. They then sign in as usual.
-    pub async fn redeem_setup_link(
-        &self,
-        visitor: &Visitor,
-        secret: &str,
-        name: &str,
-        password: SecretString,
-    ) -> Result<()> {
-        let name = validate::name(name)?;
-        validate::password(password.expose_secret())?;
-        let hash = self.passwords.hash(password).await?;
-        let after = json!({
-            "account": name,
-            "kind": AccountKind::User,
-            "binding": Binding { role: Role::Admin, scope: Scope::Everything },
-        });
-        let intent = sign_in_intent(visitor, &name, self.clock.now());
-        let intent = AuditIntent { action: AuditAction::AddAccount, ..intent }
-            .with_change(None, Some(after));
-        if !self.store.redeem_setup_link(&secret::sha256(secret), &hash, &intent).await? {
-            return Err(Error::new(
-                AppError::TokenRefused,
-                "could not create the first administrator: link expired or account exists",
-            ));
-        }
-        self.refresh().await
-    }
-
-    /// Creates a one-time secret that signs in as the first administrator, in single-user mode.
-    /// Waits until that account exists.
-    pub async fn create_sign_in_secret(&self) -> String {
-        while !self.is_loaded() || self.cache.borrow().accounts.is_empty() {
-            tokio::time::sleep(POLL_INTERVAL).await;
-        }
-        let link_secret = secret::generate_url_safe();
-        *self.sign_in_secret.lock() = Some(secret::sha256(&link_secret));
-        link_secret
-    }
-
-    /// Signs in with a secret from [`Self::create_sign_in_secret`].
-    pub async fn sign_in_with_secret(&self, visitor: &Visitor, secret: &str) -> Result<User> {
-        let is_valid =
-            self.sign_in_secret.lock().take_if(|hash| *hash == secret::sha256(secret)).is_some();
-        let first = self
-            .cache
-            .borrow()
-            .accounts
-            .iter()
-            .min_by_key(|(id, _)| **id)
-            .map(|(id, account)| (*id, account.name.clone()));
-        match first {
-            Some((account, name)) if is_valid => self.sign_in_as(visitor, account, name).await,
-            _ => Err(Error::new(
-                AppError::TokenRefused,
-                "could not sign in: the link is invalid or has been used",
-            )),
         }
     }
 
