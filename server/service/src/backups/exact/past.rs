@@ -1,45 +1,40 @@
-//! Reads znodes from exact backups and shipped logs: one znode with its history, or a subtree as an
-//! export.
+//! Reads one znode with its history from exact backups and shipped logs. [`export`] reads a
+//! subtree.
 //!
 //! ZooKeeper's ACLs don't protect its files, so this module applies them. Only the ensemble's
 //! administrators see past them, which is audited.
 
+mod export;
 mod visibility;
 
-use std::{io, time::Duration};
+use std::time::Duration;
 
-use futures::{StreamExt, TryStreamExt, stream};
 use menagerie_backup::{Excerpt, Past, Version};
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, LogError, Result},
+    error::{LogError, Result},
 };
-use menagerie_datadir::{Lifetime, StoredAcl, Znode};
+use menagerie_datadir::StoredAcl;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
     backups::{BackupBlocker, exact::ExactBackup},
     ensemble::client::format_session_id,
-    error::AppError,
-    znodes::{Acl, ZnodePath, versions::kept_version},
+    znodes::{Acl, ZnodePath},
 };
-use menagerie_view::backups::{
-    past::{PastData, PastPage, PastQuery, PastVersion, PastWrite},
-    restore::BringBackQuery,
-};
+use menagerie_view::backups::past::{PastData, PastPage, PastQuery, PastVersion, PastWrite};
 use menagerie_zookeeper::{decode::as_text, znodes::ReadError};
 use serde_json::json;
 use tokio::{sync::OwnedSemaphorePermit, time::timeout};
-use tracing::{Instrument, warn};
 
 use self::visibility::Visibility;
 use super::{
-    blocking::{self, Size},
+    blocking,
     point::{StoredPoint, find_start, read_error},
 };
 use crate::{
-    backups::{BackupService, Download, blocked, bring_back::SubtreeFile, slots},
+    backups::{BackupService, blocked, slots},
     input::time::parse_time,
-    znodes::{ExportLines, Record, ZnodeAccessError, parse_path},
+    znodes::{ZnodeAccessError, parse_path},
 };
 
 /// Binary data is shown as hex, which is of little use at length.
@@ -168,120 +163,6 @@ impl BackupService {
         })
     }
 
-    /// Streams a subtree as it was, in the format of an export. Leaves out ephemeral znodes and
-    /// ZooKeeper's own.
-    ///
-    /// The stream ends with an error if the client hasn't read it within `backup.max_minutes`.
-    pub async fn export_past_znodes(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        query: &PastQuery,
-    ) -> Result<Download> {
-        cx.authorize(Verb::Admin, name)?;
-        let root = parse_path(&query.path)?;
-        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
-        let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
-        let open = self.opener(&stored).await?;
-        let permit = self.cache.exports.acquire(cx.account()).await?;
-        self.audit_backup_read(cx, name, json!({ "backup": at.rfc3339(), "path": root })).await?;
-        let subtree = root.clone();
-        let (mut content, work) = blocking::pipe(Size::up_to(u32::MAX), move |runtime, target| {
-            let _permit = permit;
-            let keeps = |path: &str| {
-                subtree.contains_str(path) && path.split('/').nth(1) != Some("zookeeper")
-            };
-            let mut lines = ExportLines::default();
-            open(&runtime).walk(keeps, |path, znode| {
-                match to_record(path, znode)?.and_then(|record| lines.push(record)) {
-                    Some(line) => target.write_all(line.as_bytes()),
-                    None => Ok(()),
-                }
-            })?;
-            Ok(target.write_all(lines.finish().unwrap_or_default().as_bytes())?)
-        });
-        let ensemble = name.clone();
-        let deadline = self.config.backup.time_limit();
-        let export = async move {
-            let result = timeout(deadline, work)
-                .await
-                .unwrap_or_else(|elapsed| Err(io::Error::from(elapsed).into()));
-            result.inspect_err(
-                |error| warn!(%ensemble, %error, "could not export from an exact backup"),
-            )
-        };
-        let task = tokio::spawn(export.in_current_span());
-        // Until something is sent, a failure can still become an error response.
-        let first = match in_time(async { Ok(content.try_next().await) }).await? {
-            Ok(Some(first)) => first,
-            Ok(None) => {
-                return Err(Error::new(
-                    AppError::NoZnode { path: root },
-                    "could not find the znode in the backup",
-                ));
-            }
-            Err(error) => {
-                let result = task.await.map_err(|error| {
-                    Error::internal("could not export from an exact backup").with_source(error)
-                })?;
-                return Err(read_error(result.err().unwrap_or(error.into())));
-            }
-        };
-        let name = format!(
-            "{}-{}.jsonl",
-            name.name,
-            at.floor_to_second().rfc3339().replace([':', '-'], "")
-        );
-        Ok(Download {
-            name,
-            bytes: None,
-            content: stream::iter([Ok(first)]).chain(content).boxed(),
-        })
-    }
-
-    /// Fills `file` with its znodes as they were at a time or a zxid. The caller has authorized and
-    /// audited the read.
-    pub(in crate::backups) async fn read_exact_znodes(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        query: &BringBackQuery,
-        mut file: SubtreeFile,
-    ) -> Result<SubtreeFile> {
-        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
-        let stored = match Zxid::parse_hex(&query.at.to_ascii_lowercase()) {
-            Some(zxid) => {
-                let of = parse_time("backup", &query.backup)?.map(Timestamp::from);
-                self.find_zxid(name, &backups, zxid, of).await?
-            }
-            None => {
-                let (stored, _) = self.find_requested_point(name, &backups, &query.at).await?;
-                stored
-            }
-        };
-        let open = self.opener(&stored).await?;
-        let permit = self.acquire_read(cx).await?;
-        let read = blocking::run(move |runtime| {
-            let _permit = permit;
-            let selection = file.selection.clone();
-            let walked = open(&runtime).walk(
-                |path: &str| selection.contains(path),
-                |path, znode| {
-                    if let Some(record) = to_record(path, znode)? {
-                        file.push(&record);
-                    }
-                    if file.is_too_large() {
-                        Err(io::ErrorKind::FileTooLarge.into())
-                    } else {
-                        Ok(())
-                    }
-                },
-            );
-            if file.is_too_large() { Ok(file) } else { walked.map(|_| file) }
-        });
-        read.await.map_err(read_error)
-    }
-
     /// Also returns the time that names the point.
     pub(super) async fn find_requested_point(
         &self,
@@ -369,29 +250,6 @@ fn to_data(excerpt: &Excerpt) -> PastData {
             bytes: bytes as u64,
         },
     }
-}
-
-fn to_record(path: &str, znode: Znode) -> io::Result<Option<Record>> {
-    if let Lifetime::Ephemeral(_) = znode.stat.lifetime {
-        return Ok(None);
-    }
-    let path = ZnodePath::parse(path).map_err(|_| io::Error::other("a path can't be exported"))?;
-    // An import would open a record without an ACL to everyone.
-    let acl: Vec<Acl> = znode.acl.unwrap_or_default().entries().collect();
-    if acl.is_empty() {
-        return Err(io::Error::other("a znode has no ACL"));
-    }
-    let sequence = znode.stat.created_children.try_into().unwrap_or(0);
-    let version = kept_version(&path, znode.data.as_deref(), znode.stat.version);
-    Ok(Some(Record {
-        path,
-        data: znode.data,
-        may_be_null: false,
-        keeps_data: false,
-        acl,
-        sequence,
-        version,
-    }))
 }
 
 #[cfg(test)]
