@@ -8,11 +8,13 @@ use std::{
 use futures::{StreamExt, stream::FuturesUnordered};
 use menagerie_core::config::{ReceiverConfig, ReceiverKind};
 use menagerie_model::{
+    Timestamp,
     access::Scope,
     alerts::{Alert, Delivery, Severity, receiver::Topic},
 };
 use menagerie_notify::{Content, Message};
 use menagerie_service::Services;
+use menagerie_state::alerts::Tracker;
 use tokio::{sync::Mutex, time::sleep};
 use tracing::{info, warn};
 
@@ -61,95 +63,132 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
         else {
             return;
         };
-        let receiver = &entry.config;
-        // Alerts remember receivers by name, and another team may have had this one.
-        let may_see = |alert: &Alert| entry.stored.is_none() || is_in_scope(receiver, alert);
-        let now = services.clock.now();
+        let round = Round {
+            services,
+            receiver: &entry.config,
+            is_stored: entry.stored.is_some(),
+            now: services.clock.now(),
+        };
         let mut state = shared.lock().await;
         if state.is_standby {
             continue;
         }
-        let is_quiet = receiver.quiet.as_ref().is_some_and(|quiet| quiet.contains(now));
-        let accepts = |alert: &Alert| {
-            matches_receiver(services, receiver, alert)
-                && services.alerts().cache().muted_until(alert, now).is_none()
-        };
-        let is_alertmanager = receiver.kind == ReceiverKind::Alertmanager;
-        // Alerts that Alertmanager already has must be kept alive during quiet hours too.
-        let is_urgent = |alert: &Alert| {
-            alert.rule.severity() == Severity::Critical
-                || (is_alertmanager && alert.notified.contains_key(&receiver.name))
-        };
-        let mut due = state.tracker.due(&receiver.name, accepts, |alert| {
-            may_see(alert) && (!is_quiet || is_urgent(alert))
-        });
-        let is_muted = |alert: &Alert| services.alerts().cache().muted_until(alert, now).is_some();
-        let is_open_in_alertmanager = |alert: &&Alert| {
-            is_alertmanager
-                && may_see(alert)
-                && alert.resolved_at.is_none()
-                && alert.notified.contains_key(&receiver.name)
-        };
-        // Alertmanager pages until it sees the alert resolved. The alert is sent again if it
-        // outlasts the mute.
-        let muted =
-            state.tracker.alerts().filter(is_open_in_alertmanager).filter(|alert| is_muted(alert));
-        due.extend(muted.map(|alert| Alert { resolved_at: Some(now), ..alert.clone() }));
+        let due = round.take_due(&mut state.tracker);
         let is_resend_due = resent_at.elapsed() > RESEND_INTERVAL;
-        let needs_resend = |alert: &&Alert| {
-            is_resend_due
-                && is_open_in_alertmanager(alert)
-                && !is_muted(alert)
-                && alert.notified.get(&receiver.name) == Some(&true)
-        };
-        let firing: Vec<Alert> = state.tracker.alerts().filter(needs_resend).cloned().collect();
+        let firing = if is_resend_due { round.list_to_resend(&state.tracker) } else { Vec::new() };
         drop(state);
+
         if !firing.is_empty() {
             resent_at = Instant::now();
-            let diagnosed = diagnose(services, &firing);
-            let message = Message {
-                receiver,
-                content: Content::Alerts(&diagnosed),
-                origin: services.config.origin(),
-                now,
-            };
-            if message.send().await.error.is_some() {
-                shared.lock().await.tracker.mark_repeat_failed(&receiver.name, &firing);
+            if round.send(&firing).await.error.is_some() {
+                shared.lock().await.tracker.mark_repeat_failed(&round.receiver.name, &firing);
             }
         }
         if due.is_empty() {
             continue;
         }
-        let diagnosed = diagnose(services, &due);
-        let mut delivery = Message {
-            receiver,
-            content: Content::Alerts(&diagnosed),
-            origin: services.config.origin(),
-            now,
-        }
-        .send()
-        .await;
+        let mut delivery = round.send(&due).await;
         if let Some(failed) = failed.take()
             && failed.id == delivery.id
         {
             delivery.tries += failed.tries;
         }
         let mut state = shared.lock().await;
-        match delivery.error {
-            None => {
-                info!(receiver = receiver.name, alerts = due.len(), "sent alerts");
-                state.tracker.mark_sent(&receiver.name, &due, services.clock.now());
-            }
-            Some(error) => {
-                if delivery.tries == 1 {
-                    warn!(receiver = receiver.name, "could not send alerts: {error:?}");
-                    state.tracker.mark_failed(&receiver.name, &due, error, services.clock.now());
-                }
-                delay = MAX_BACKOFF.min(BATCH_INTERVAL * (1 << (delivery.tries - 1).min(4)));
-                failed = Some(delivery.clone());
-            }
+        round.record(&mut state.tracker, &due, &delivery);
+        if delivery.error.is_some() {
+            delay = MAX_BACKOFF.min(BATCH_INTERVAL * (1 << (delivery.tries - 1).min(4)));
+            failed = Some(delivery.clone());
         }
         state.deliveries.insert(delivery.id.clone(), delivery);
+    }
+}
+
+/// One turn of a receiver's loop.
+struct Round<'a> {
+    services: &'a Services,
+    receiver: &'a ReceiverConfig,
+    /// Whether the receiver is in Postgres, and not in the configuration file.
+    is_stored: bool,
+    now: Timestamp,
+}
+
+impl Round<'_> {
+    /// Returns the alerts that the receiver has yet to hear of, and records the attempt.
+    fn take_due(&self, tracker: &mut Tracker) -> Vec<Alert> {
+        let is_quiet = self.receiver.quiet.as_ref().is_some_and(|quiet| quiet.contains(self.now));
+        let mut due = tracker.due(
+            &self.receiver.name,
+            |alert| matches_receiver(self.services, self.receiver, alert) && !self.is_muted(alert),
+            |alert| self.may_see(alert) && (!is_quiet || self.is_urgent(alert)),
+        );
+        // Alertmanager pages until it sees the alert resolved. The alert is sent again if it
+        // outlasts the mute.
+        for alert in tracker.alerts() {
+            if self.is_open_in_alertmanager(alert) && self.is_muted(alert) {
+                due.push(Alert { resolved_at: Some(self.now), ..alert.clone() });
+            }
+        }
+        due
+    }
+
+    /// Returns the firing alerts that Alertmanager has confirmed, and must hear of again.
+    fn list_to_resend(&self, tracker: &Tracker) -> Vec<Alert> {
+        tracker
+            .alerts()
+            .filter(|alert| self.is_open_in_alertmanager(alert) && !self.is_muted(alert))
+            .filter(|alert| alert.notified.get(&self.receiver.name) == Some(&true))
+            .cloned()
+            .collect()
+    }
+
+    async fn send(&self, alerts: &[Alert]) -> Delivery {
+        let diagnosed = diagnose(self.services, alerts);
+        let message = Message {
+            receiver: self.receiver,
+            content: Content::Alerts(&diagnosed),
+            origin: self.services.config.origin(),
+            now: self.now,
+        };
+        message.send().await
+    }
+
+    /// Records a success, or the first failure of a message.
+    fn record(&self, tracker: &mut Tracker, alerts: &[Alert], delivery: &Delivery) {
+        let receiver = self.receiver;
+        match delivery.error {
+            None => {
+                info!(receiver = receiver.name, alerts = alerts.len(), "sent alerts");
+                tracker.mark_sent(&receiver.name, alerts, self.services.clock.now());
+            }
+            Some(error) if delivery.tries == 1 => {
+                warn!(receiver = receiver.name, "could not send alerts: {error:?}");
+                tracker.mark_failed(&receiver.name, alerts, error, self.services.clock.now());
+            }
+            Some(_) => {}
+        }
+    }
+
+    /// Alerts remember receivers by name, and another team may have had this one.
+    fn may_see(&self, alert: &Alert) -> bool {
+        !self.is_stored || is_in_scope(self.receiver, alert)
+    }
+
+    fn is_muted(&self, alert: &Alert) -> bool {
+        self.services.alerts().cache().muted_until(alert, self.now).is_some()
+    }
+
+    /// Alerts that Alertmanager already has must be kept alive during quiet hours too.
+    fn is_urgent(&self, alert: &Alert) -> bool {
+        alert.rule.severity() == Severity::Critical || self.is_known_to_alertmanager(alert)
+    }
+
+    fn is_open_in_alertmanager(&self, alert: &Alert) -> bool {
+        self.is_known_to_alertmanager(alert) && self.may_see(alert) && alert.resolved_at.is_none()
+    }
+
+    fn is_known_to_alertmanager(&self, alert: &Alert) -> bool {
+        self.receiver.kind == ReceiverKind::Alertmanager
+            && alert.notified.contains_key(&self.receiver.name)
     }
 }
 
