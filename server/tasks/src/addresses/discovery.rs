@@ -91,6 +91,22 @@ struct Signs {
     credentials: Vec<CredentialId>,
 }
 
+/// A member that polls leave unknown, or the ensemble's health.
+struct Unknown {
+    /// The member's label, or `None` for the health.
+    label: Option<String>,
+    since: Timestamp,
+}
+
+/// An address whose server is to be identified.
+struct Sampling {
+    endpoint: Endpoint,
+    /// The sessions to open if nothing is known about the address.
+    first_samples: usize,
+    /// Whether a known server is checked again.
+    should_repeat: bool,
+}
+
 impl Discovery {
     pub fn new(services: Services, stored: StoredAddress) -> Self {
         Self {
@@ -135,8 +151,9 @@ impl Discovery {
         let mut ticks = interval_at(pace.first_tick, TICK);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
         while let Ok(slot) = pace.passes.acquire().await {
-            let (began, began_at, signs) =
-                (Instant::now(), self.services.clock.now(), self.signs());
+            let began = Instant::now();
+            let began_at = self.services.clock.now();
+            let signs = self.signs();
             Box::pin(self.pass(allowed, &signs)).await;
             drop(slot);
             sleep(MIN_PASS_GAP).await;
@@ -148,7 +165,7 @@ impl Discovery {
 
     fn has_news(&self, since: Timestamp, signs: &Signs) -> bool {
         let is_newly_unknown =
-            self.unknown().iter().any(|(_, at)| at.plus_ms(FIRST_POLL_MS) > since);
+            self.unknown().iter().any(|unknown| unknown.since.plus_ms(FIRST_POLL_MS) > since);
         is_newly_unknown || self.signs() != *signs
     }
 
@@ -293,30 +310,26 @@ impl Discovery {
     async fn identify_servers(&mut self, allowed: &AllowList, should_repeat: bool) {
         let survey = self.survey(allowed);
         let unlisted = survey.entry_points().into_iter().filter(|entry| !survey.is_listed(entry));
-        let mut endpoints: Vec<_> =
-            unlisted.map(|entry| (entry, IDENTITY_SAMPLES, should_repeat)).collect();
-        endpoints.extend(survey.guesses().into_iter().map(|guess| (guess, 1, false)));
-        let found = join_all(endpoints.iter().map(|(endpoint, samples, should_repeat)| {
-            self.identify(endpoint, *samples, *should_repeat)
-        }))
-        .await;
-        self.identities = endpoints
+        let mut samplings: Vec<Sampling> = unlisted
+            .map(|endpoint| Sampling { endpoint, first_samples: IDENTITY_SAMPLES, should_repeat })
+            .collect();
+        for endpoint in survey.guesses() {
+            samplings.push(Sampling { endpoint, first_samples: 1, should_repeat: false });
+        }
+        let found = join_all(samplings.iter().map(|sampling| self.identify(sampling))).await;
+        self.identities = samplings
             .into_iter()
             .zip(found)
-            .filter_map(|((endpoint, ..), identity)| Some((endpoint.label, identity?)))
+            .filter_map(|(sampling, identity)| Some((sampling.endpoint.label, identity?)))
             .collect();
     }
 
-    async fn identify(
-        &self,
-        entry: &Endpoint,
-        first_samples: usize,
-        should_repeat: bool,
-    ) -> Option<Identity> {
+    async fn identify(&self, sampling: &Sampling) -> Option<Identity> {
+        let entry = &sampling.endpoint;
         let mut identity = self.identities.get(&entry.label).copied();
         let samples = match identity {
-            None => first_samples,
-            Some(Identity::Server(_)) => should_repeat.into(),
+            None => sampling.first_samples,
+            Some(Identity::Server(_)) => sampling.should_repeat.into(),
             Some(Identity::Several) => 0,
         };
         for _ in 0..samples {
@@ -337,9 +350,9 @@ impl Discovery {
         let mut endpoints: Vec<Endpoint> =
             survey.members().into_iter().map(|member| member.endpoint).collect();
         endpoints.retain(|endpoint| {
-            unknown.iter().any(|(label, _)| label.as_ref() == Some(&endpoint.label))
+            unknown.iter().any(|unknown| unknown.label.as_ref() == Some(&endpoint.label))
         });
-        if unknown.iter().any(|(label, _)| label.is_none()) {
+        if unknown.iter().any(|unknown| unknown.label.is_none()) {
             let entries: Vec<_> = survey
                 .entry_points()
                 .into_iter()
@@ -356,19 +369,23 @@ impl Discovery {
             .collect()
     }
 
-    /// Lists the members that have been unknown for a while, and since when. `None` stands for the
-    /// health.
-    fn unknown(&self) -> Vec<(Option<String>, Timestamp)> {
+    /// Lists what has been unknown for a while.
+    fn unknown(&self) -> Vec<Unknown> {
         let Some(status) = self.status() else { return Vec::new() };
-        let members = status.members.iter().filter(|member| member.state == MemberState::Unknown);
-        let members = members.filter_map(|member| Some((Some(member.pod.clone()), member.since?)));
-        let is_unproven =
-            status.health == Health::Unknown && !status.findings.contains(&LIST_INCOMPLETE);
+        let mut unknown = Vec::new();
+        for member in &status.members {
+            if member.state == MemberState::Unknown
+                && let Some(since) = member.since
+            {
+                unknown.push(Unknown { label: Some(member.pod.clone()), since });
+            }
+        }
+        if status.health == Health::Unknown && !status.findings.contains(&LIST_INCOMPLETE) {
+            unknown.push(Unknown { label: None, since: status.since });
+        }
         let now = self.services.clock.now();
-        members
-            .chain(is_unproven.then_some((None, status.since)))
-            .filter(|(_, since)| since.plus_ms(FIRST_POLL_MS) <= now)
-            .collect()
+        unknown.retain(|unknown| unknown.since.plus_ms(FIRST_POLL_MS) <= now);
+        unknown
     }
 
     fn signs(&self) -> Signs {
