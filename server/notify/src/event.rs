@@ -20,62 +20,77 @@ const MAX_REASON_CHARS: usize = 300;
 /// hold up all later rows.
 const MAX_STATE_BYTES: usize = 32 << 10;
 
+/// What notices and audit rows both tell.
+struct Parts<'a> {
+    label: &'a str,
+    /// What the action was for, in words.
+    target: String,
+    action: AuditAction,
+    sentence: String,
+    reason: &'a str,
+    page: Href,
+}
+
 pub(super) fn summarize(message: &Message<'_>, event: &Event) -> Summary {
     let messages = message.messages();
-    let text = &messages.receivers;
-    // A bulk change has the narrowest scope that holds its ensembles.
-    let target = |scope: &Scope, action: AuditAction| match (event, scope) {
-        (Event::Notice(..), Scope::Everything) if action != AuditAction::BindRole => {
-            text.several_ensembles.to_owned()
-        }
-        _ => (messages.access.scope)(scope),
+    let Parts { label, target, action, sentence, reason, page } = match event {
+        Event::Notice(_, notice) => describe_notice(message, notice),
+        Event::Operation(record) | Event::Audit(record) => describe_record(message, record),
     };
-    let summary = |label: &str,
-                   scope: &Scope,
-                   action: AuditAction,
-                   sentence: String,
-                   reason: &str,
-                   page: Href| Summary {
-        title: format!("[{label}] {}: {}", target(scope, action), (messages.audit.action)(action)),
-        text: if reason.is_empty() {
-            sentence
-        } else {
-            format!("{sentence} {}", (text.reason)(&shorten(reason)))
-        },
+    let text = if reason.is_empty() {
+        sentence
+    } else {
+        format!("{sentence} {}", (messages.receivers.reason)(&shorten(reason)))
+    };
+    Summary {
+        title: format!("[{label}] {target}: {}", (messages.audit.action)(action)),
+        text,
         link: format!("{}{page}", message.origin),
         runbook: None,
+    }
+}
+
+fn describe_notice<'a>(message: &'a Message<'_>, notice: &'a Notice) -> Parts<'a> {
+    let messages = message.messages();
+    let text = &messages.receivers;
+    let (label, sentence) = if notice.is_aborted {
+        (messages.bulk.aborted, (text.aborted_by)(&notice.actor))
+    } else {
+        ((text.notice)(notice.kind), (text.notice_text)(notice.kind, &notice.actor))
     };
-    match event {
-        Event::Notice(_, notice) if notice.is_aborted => summary(
-            messages.bulk.aborted,
-            &notice.scope,
-            notice.action,
-            (text.aborted_by)(&notice.actor),
-            &notice.reason,
-            notice_page(notice),
-        ),
-        Event::Notice(_, notice) => {
-            let sentence = (text.notice_text)(notice.kind, &notice.actor);
-            summary(
-                (text.notice)(notice.kind),
-                &notice.scope,
-                notice.action,
-                sentence,
-                &notice.reason,
-                notice_page(notice),
-            )
+    // A bulk change has the narrowest scope that holds its ensembles.
+    let target = match &notice.scope {
+        Scope::Everything if notice.action != AuditAction::BindRole => {
+            text.several_ensembles.to_owned()
         }
-        Event::Operation(record) | Event::Audit(record) => summary(
-            (text.operation)(record.result.parse::<AuditResult>().unwrap_or(AuditResult::Failed)),
-            &record.ensemble.clone().map_or(Scope::Everything, Scope::Ensemble),
-            AuditAction::from_key(&record.action).unwrap_or(AuditAction::Unreadable),
-            (text.started_by)(&record.actor),
-            record.reason.as_deref().unwrap_or_default(),
-            record
-                .operation
-                .as_ref()
-                .map_or_else(|| routes::audit(&AuditQuery::default()), routes::operation),
-        ),
+        scope => (messages.access.scope)(scope),
+    };
+    Parts {
+        label,
+        target,
+        action: notice.action,
+        sentence,
+        reason: &notice.reason,
+        page: notice_page(notice),
+    }
+}
+
+fn describe_record<'a>(message: &'a Message<'_>, record: &'a AuditRecord) -> Parts<'a> {
+    let messages = message.messages();
+    let text = &messages.receivers;
+    let result = record.result.parse::<AuditResult>().unwrap_or(AuditResult::Failed);
+    let scope = record.ensemble.clone().map_or(Scope::Everything, Scope::Ensemble);
+    let page = match &record.operation {
+        Some(id) => routes::operation(id),
+        None => routes::audit(&AuditQuery::default()),
+    };
+    Parts {
+        label: (text.operation)(result),
+        target: (messages.access.scope)(&scope),
+        action: AuditAction::from_key(&record.action).unwrap_or(AuditAction::Unreadable),
+        sentence: (text.started_by)(&record.actor),
+        reason: record.reason.as_deref().unwrap_or_default(),
+        page,
     }
 }
 
