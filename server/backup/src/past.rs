@@ -137,6 +137,29 @@ impl Edit {
     }
 }
 
+/// The wanted znode and its children, as they turn up.
+#[derive(Default)]
+struct Family {
+    znode: Option<Znode<Excerpt>>,
+    /// The first names.
+    children: BTreeSet<String>,
+    child_count: u64,
+}
+
+impl Family {
+    fn add(&mut self, wanted: &str, path: &str, found: Znode<Excerpt>) {
+        if path == wanted {
+            self.znode = Some(found);
+            return;
+        }
+        self.child_count += 1;
+        self.children.insert(path.rsplit('/').next().unwrap_or_default().to_owned());
+        if self.children.len() > MAX_CHILDREN {
+            self.children.pop_last();
+        }
+    }
+}
+
 impl Point<'_> {
     pub fn read_past(&self, wanted: &str) -> Result<Past, Error> {
         let keeps = |path: &str| path == wanted || parent_of(path) == wanted;
@@ -167,11 +190,13 @@ impl Point<'_> {
                 transaction.changes.iter().filter_map(|change| Edit::from_change(change, wanted))
             {
                 if logged.is_after_backup {
-                    edit.share_acl(listed.iter().map(|(.., edit)| edit));
+                    edit.share_acl(listed.iter().map(|(_, edit)| edit));
                     let session = transaction.session;
-                    let whole_at = edit
-                        .is_deleted
-                        .then(|| finder.before_deletions(session, ()).unwrap_or(logged.previous));
+                    let whole_at = if edit.is_deleted {
+                        Some(finder.before_deletions(session, ()).unwrap_or(logged.previous))
+                    } else {
+                        None
+                    };
                     let at = Timestamp::from_ms(transaction.time_ms);
                     listed.push_back((
                         PastWrite {
@@ -188,7 +213,7 @@ impl Point<'_> {
                     earlier.extend(edit);
                 }
                 if listed.len() > MAX_WRITES
-                    && let Some((.., oldest)) = listed.pop_front()
+                    && let Some((_, oldest)) = listed.pop_front()
                 {
                     earlier.extend(oldest);
                     has_earlier_writes = true;
@@ -198,20 +223,7 @@ impl Point<'_> {
         })?;
 
         let mut in_snapshot = None;
-        let mut znode = None;
-        let mut children = BTreeSet::new();
-        let mut child_count = 0;
-        let mut add = |path: &str, found: Znode<Excerpt>| {
-            if path == wanted {
-                znode = Some(found);
-                return;
-            }
-            child_count += 1;
-            children.insert(path.rsplit('/').next().unwrap_or_default().to_owned());
-            if children.len() > MAX_CHILDREN {
-                children.pop_last();
-            }
-        };
+        let mut family = Family::default();
         let max_acl_bytes = acl_budget(&overlay);
         let mut visit = |path: &str, found: Znode| {
             if path == wanted {
@@ -223,7 +235,7 @@ impl Point<'_> {
             if keeps(path)
                 && let Some(merged) = overlay.merge(path, found)
             {
-                add(path, merged);
+                family.add(wanted, path, merged);
             }
             Ok(())
         };
@@ -235,7 +247,7 @@ impl Point<'_> {
                 &mut visit,
             )
         })?;
-        overlay.into_created().for_each(|(path, created)| add(&path, created));
+        overlay.into_created().for_each(|(path, created)| family.add(wanted, &path, created));
 
         let mut current = earlier.apply_to(in_snapshot.as_ref());
         let mut writes = Vec::new();
@@ -246,9 +258,9 @@ impl Point<'_> {
         }
         Ok(Past {
             zxid: reached.zxid,
-            znode,
-            children: children.into_iter().collect(),
-            child_count,
+            znode: family.znode,
+            children: family.children.into_iter().collect(),
+            child_count: family.child_count,
             writes,
             has_earlier_writes,
             series,
