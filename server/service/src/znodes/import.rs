@@ -24,11 +24,13 @@ use menagerie_view::{
 use menagerie_zookeeper::{
     name_list::NameRange,
     session::Session,
-    znodes::{Counter, ReadError, Write},
+    znodes::{Counter, Write},
 };
 use serde_json::json;
 
-use self::target::{TargetState, find_closed_parent, find_unwritten_tables, read_target_states};
+use self::target::{
+    TargetState, find_closed_parent, find_unwritten_tables, read_table, read_target_states,
+};
 use super::{
     ZnodeAccessError, ZnodeService,
     batch::Record,
@@ -202,32 +204,15 @@ impl ZnodeService {
             }
         }
         for (path, version) in tables {
-            let (data, stat) = match session.data_and_stat(&path).await {
-                Err(ReadError::NoNode) => continue,
-                read => {
-                    read.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?
-                }
-            };
-            if stat.version >= version {
-                continue;
-            }
-            // An import leaves version 0. A table with another one may be in use, as may one whose
-            // replicas agree with it.
-            let in_use = versions::read_expected(&session, &path).await;
-            let in_use =
-                in_use.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path))?;
-            if (stat.version > 0 || in_use == Some(0)) && !replace {
+            let read = read_table(&session, &path, version).await;
+            let read = read.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path));
+            let Some(table) = read? else { continue };
+            if table.may_be_in_use && !replace {
                 summary.add_conflict(path);
                 continue;
             }
             cx.authorize_at(Verb::ZnodeWrite, name, &path)?;
-            writes.push(Write::Set {
-                path,
-                data,
-                version: stat.version,
-                czxid: Some(stat.czxid),
-                final_version: Some(version),
-            });
+            writes.push(table.write);
         }
         // The import itself leaves the decision to the servers.
         if dry_run

@@ -75,6 +75,39 @@ pub(super) fn find_unwritten_tables(
     tables
 }
 
+/// The metadata of a ClickHouse table, whose version is below what its replicas expect.
+pub(super) struct OutdatedTable {
+    /// Keeps the data, and raises the version.
+    pub write: Write,
+    pub may_be_in_use: bool,
+}
+
+/// Returns `None` if the table's metadata is missing, or already has this version.
+pub(super) async fn read_table(
+    session: &Session,
+    path: &ZnodePath,
+    version: i32,
+) -> Result<Option<OutdatedTable>, ReadError> {
+    let (data, stat) = match session.data_and_stat(path).await {
+        Err(ReadError::NoNode) => return Ok(None),
+        read => read?,
+    };
+    if stat.version >= version {
+        return Ok(None);
+    }
+    // An import leaves version 0. A table with another one may be in use, as may one whose
+    // replicas agree with it.
+    let expected = versions::read_expected(session, path).await?;
+    let write = Write::Set {
+        path: path.clone(),
+        data,
+        version: stat.version,
+        czxid: Some(stat.czxid),
+        final_version: Some(version),
+    };
+    Ok(Some(OutdatedTable { write, may_be_in_use: stat.version > 0 || expected == Some(0) }))
+}
+
 /// Returns a parent, among the created or the existing znodes, whose ACL wouldn't let the session
 /// create its children.
 pub(super) async fn find_closed_parent(
