@@ -28,11 +28,23 @@ use crate::{
     admission::AdmissionService, audit::AuditService, backups::BackupService, lookup::Lookup,
 };
 
-fn roles_at(deletion: &Operation) -> Option<(u16, u16)> {
+/// The numbers of members that an ensemble had when it was deleted.
+#[derive(Clone, Copy)]
+pub(crate) struct LastRoles {
+    pub voters: u16,
+    pub observers: u16,
+}
+
+fn roles_at(deletion: &Operation) -> Option<LastRoles> {
     let members = &deletion.plan.now;
     // Without a quorum, the voters in the plan may be a guess from the replicas.
-    let is_certain = deletion.row.state == OperationState::Succeeded && members.has_quorum();
-    is_certain.then_some((members.voters.len() as u16, members.observers.len() as u16))
+    if deletion.row.state != OperationState::Succeeded || !members.has_quorum() {
+        return None;
+    }
+    Some(LastRoles {
+        voters: members.voters.len() as u16,
+        observers: members.observers.len() as u16,
+    })
 }
 
 fn run_at(deletion: Operation) -> Option<LastRun> {
@@ -81,7 +93,7 @@ impl ObjectService {
         let mut rows = Vec::new();
         for mut retained in retained {
             let deletion = self.last_deletion(&retained).await;
-            retained.last_size = deletion.as_ref().and_then(roles_at).map(|(voters, _)| voters);
+            retained.last_size = deletion.as_ref().and_then(roles_at).map(|roles| roles.voters);
             rows.push(RetainedRow {
                 can_reuse: retained.members().is_some()
                     && rights.may(Verb::Create, &retained.ensemble),
@@ -105,7 +117,7 @@ impl ObjectService {
     }
 
     /// Returns the numbers of voters and observers at the deletion that left these volumes.
-    pub(crate) async fn last_roles(&self, retained: &RetainedVolumes) -> Option<(u16, u16)> {
+    pub(crate) async fn last_roles(&self, retained: &RetainedVolumes) -> Option<LastRoles> {
         roles_at(&self.last_deletion(retained).await?)
     }
 

@@ -23,6 +23,7 @@ use menagerie_view::actions::{
 };
 
 use super::ActionService;
+use crate::objects::LastRoles;
 
 impl ActionService {
     /// Loads the form. With `review=yes`, adds its errors or, if it is valid, the plan. The first
@@ -204,7 +205,7 @@ impl ActionService {
         }
         let mut retained = self.clusters.find(&name.cluster)?.retained_volumes_for(name)?;
         let roles = self.objects.last_roles(&retained).await;
-        retained.last_size = roles.map(|(voters, _)| voters);
+        retained.last_size = roles.map(|roles| roles.voters);
         let members = retained.members();
         if !retained.is_usable_by(spec.driver) {
             return Some(InvalidField {
@@ -214,11 +215,11 @@ impl ActionService {
         }
         let roles = if retained.by_operator { None } else { roles };
         let fits = match roles {
-            Some((_, observers)) if ![0, observers].contains(&spec.observers) => {
+            Some(LastRoles { observers, .. }) if ![0, observers].contains(&spec.observers) => {
                 let error = FieldError::NotOffered { value: spec.observers.to_string() };
                 return Some(InvalidField { field: Field::Observers, error });
             }
-            Some((voters, observers @ 1..)) => {
+            Some(LastRoles { voters, observers: observers @ 1.. }) => {
                 spec.observers = observers;
                 spec.members == voters && retained.fits(voters)
             }

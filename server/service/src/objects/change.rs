@@ -101,47 +101,27 @@ impl ObjectService {
             ensemble: Some(name),
             details: json!({}),
         };
-        let plan = self
-            .audit
-            .audit_refused_change(
-                cx,
-                &change,
-                self.validate_object_change(cx, name, action, confirmation),
-            )
-            .await?;
+        let validated = self.validate_object_change(cx, name, action, confirmation);
+        let plan = self.audit.audit_refused_change(cx, &change, validated).await?;
         let decision = self.admission.object_decision_for(cx, name, action).await?;
-        let effect =
-            match (action, self.admission.admit_change(cx, &change, decision.as_ref()).await?) {
-                (ObjectAction::Remove, handling) => {
-                    let claims = self
-                        .audit
-                        .audit_refused_change(
-                            cx,
-                            &change,
-                            self.identify_claims(name, plan.objects).await,
-                        )
-                        .await?;
-                    if handling == Handling::Run {
-                        return self
-                            .remove_volumes(cx, name, claims, reason)
-                            .await
-                            .map(Submitted::Started);
-                    }
-                    Effect::RemoveVolumes { claims }
+        let handling = self.admission.admit_change(cx, &change, decision.as_ref()).await?;
+        let effect = match action {
+            ObjectAction::Remove => {
+                let identified = self.identify_claims(name, plan.objects).await;
+                let claims = self.audit.audit_refused_change(cx, &change, identified).await?;
+                if handling == Handling::Run {
+                    let outcome = self.remove_volumes(cx, name, claims, reason).await?;
+                    return Ok(Submitted::Started(outcome));
                 }
-                (_, Handling::Run) => {
-                    return self
-                        .label_sets(cx, name, action, plan.objects, reason)
-                        .await
-                        .map(Submitted::Started);
-                }
-                (ObjectAction::Hide, Handling::Request) => {
-                    Effect::Hide { stateful_sets: plan.objects }
-                }
-                (ObjectAction::Show, Handling::Request) => {
-                    return Err(not_schedulable("showing a StatefulSet"));
-                }
-            };
+                Effect::RemoveVolumes { claims }
+            }
+            ObjectAction::Hide | ObjectAction::Show if handling == Handling::Run => {
+                let outcome = self.label_sets(cx, name, action, plan.objects, reason).await?;
+                return Ok(Submitted::Started(outcome));
+            }
+            ObjectAction::Hide => Effect::Hide { stateful_sets: plan.objects },
+            ObjectAction::Show => return Err(not_schedulable("showing a StatefulSet")),
+        };
         self.admission.request_effect(cx, name, effect, decision.as_ref(), reason, None).await
     }
 
@@ -219,9 +199,10 @@ impl ObjectService {
         confirmation: Option<&str>,
     ) -> Result<ObjectPlan> {
         let plan = self.plan_object(cx, name, action)?;
-        if confirmation.is_some_and(|confirmation| {
-            action == ObjectAction::Remove && confirmation.trim() != name.name
-        }) {
+        if action == ObjectAction::Remove
+            && let Some(confirmation) = confirmation
+            && confirmation.trim() != name.name
+        {
             return Err(invalid(Field::Name, FieldError::NameMismatch { name: name.name.clone() }));
         }
         match self.lookup.running_operation(name) {
