@@ -153,11 +153,9 @@ impl AddressService {
     pub async fn addresses_to_follow(&self) -> Result<Vec<(StoredAddress, Arc<AllowList>)>> {
         let mut stored = self.store.ensemble_addresses().await?;
         stored.retain(|stored| !self.is_local(&stored.address.name));
-        let allowed = Arc::new(AllowList::Only(if stored.is_empty() {
-            Vec::new()
-        } else {
-            self.store.allowed_addresses().await?
-        }));
+        let listed =
+            if stored.is_empty() { Vec::new() } else { self.store.allowed_addresses().await? };
+        let allowed = Arc::new(AllowList::Only(listed));
         let local = self.config.local_addresses.iter().map(|address| {
             // The same address is the same ensemble at the next start, and has the same
             // credentials.
@@ -208,10 +206,8 @@ impl AddressService {
         let Some(before) = before else {
             return Ok(AddressPlan { before: None, after, tree: None });
         };
-        let tree = match (
-            Box::pin(self.compare_trees(&before.address, &after.address, &hosts)).await,
-            form.tree,
-        ) {
+        let proof = Box::pin(self.compare_trees(&before.address, &after.address, &hosts)).await;
+        let tree = match (proof, form.tree) {
             (TreeProof::Same, _) => None,
             (TreeProof::Other, Some(TreeChoice::AsProven)) => Some(TreeChoice::New),
             (_, None | Some(TreeChoice::AsProven)) => {
@@ -289,13 +285,12 @@ fn parse_form(form: &AddressForm) -> Result<EnsembleAddress> {
         form.connect_string.parse().map_err(|error| refusal(Field::ConnectString, error))?;
     let admin_port = match form.admin_port.trim() {
         "" => None,
-        text => Some(
-            text.parse::<NonZeroU16>()
-                .map_err(|_| {
-                    invalid(Field::AdminPort, FieldError::OutOfBounds { min: 1, max: u16::MAX })
-                })?
-                .get(),
-        ),
+        text => {
+            let port: NonZeroU16 = text.parse().map_err(|_| {
+                invalid(Field::AdminPort, FieldError::OutOfBounds { min: 1, max: u16::MAX })
+            })?;
+            Some(port.get())
+        }
     };
     Ok(EnsembleAddress { name, connect_string, uses_tls: form.tls, admin_port })
 }

@@ -117,6 +117,14 @@ impl MoveService {
         checked: CheckedMove,
         reason: &str,
     ) -> Result<MoveStatus> {
+        let is_emergency =
+            checked.plan.policy.is_some_and(|decision| decision.timing() != Timing::Open);
+        // A restore saves the quotas and the root that an empty target may have. A copy with
+        // counters must leave them.
+        let own_writes = match checked.plan.method {
+            MoveMethod::Exact => None,
+            MoveMethod::Counters(_) => Some(OwnWrites::new(Zxid(0), 0)),
+        };
         let state = Move {
             source: checked.source.name.clone(),
             target: checked.target.name.clone(),
@@ -130,16 +138,10 @@ impl MoveService {
             operation: None,
             failure: None,
             clients: Vec::new(),
-            is_emergency: checked
-                .plan
-                .policy
-                .is_some_and(|decision| decision.timing() != Timing::Open),
+            is_emergency,
             compared: None,
             checksums: Vec::new(),
-            // A restore saves the quotas and the root that an empty target may have. A copy with
-            // counters must leave them.
-            own_writes: (checked.plan.method != MoveMethod::Exact)
-                .then(|| OwnWrites::new(Zxid(0), 0)),
+            own_writes,
             source_mark: None,
         };
         let intents = self.audit_intents(

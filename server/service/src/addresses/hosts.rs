@@ -39,8 +39,8 @@ impl AddressService {
         for (entry, ips) in hosts.iter().zip(&resolved) {
             let ports =
                 [(Field::ConnectString, Some(entry.port)), (Field::AdminPort, address.admin_port)];
-            for (field, port) in ports.into_iter().filter_map(|(field, port)| Some((field, port?)))
-            {
+            for (field, port) in ports {
+                let Some(port) = port else { continue };
                 if let Some(ip) = ips.iter().find(|ip| !allowed.admits(&entry.host, **ip, port)) {
                     // A name can't allow loopback, so the error names what has to be listed.
                     let host = if ip.is_loopback() { ip.to_string() } else { entry.host.clone() };

@@ -47,10 +47,11 @@ impl ClientService {
             }
             Some(Box::pin(self.read_counters(name)).await)
         };
-        let ((Clients { sessions, unreachable, max_per_address, at }, watches), counters) = tokio::join!(
+        let ((clients, watches), counters) = tokio::join!(
             Box::pin(self.clients_with_watches(&readable, is_refresh, write_rates)),
             counters
         );
+        let Clients { sessions, unreachable, max_per_address, at } = clients;
         let paths = counters.as_ref().and_then(|counters| counters.paths.as_ref());
         let paths = paths.map(|paths| {
             paths

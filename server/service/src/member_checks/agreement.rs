@@ -174,7 +174,10 @@ impl MemberCheckService {
         let tried_at = evidence.compared_at.max(evidence.abandoned_at);
         let is_recent = tried_at
             .is_some_and(|at| at.plus_ms(RECENT_MS) > self.clock.now() && Some(at) >= joined_at);
-        (status.leader.is_some() && !is_recent).then_some(status)
+        if status.leader.is_none() || is_recent {
+            return None;
+        }
+        Some(status)
     }
 
     /// Polls the members now, so that the baseline includes every write that was acknowledged

@@ -77,7 +77,8 @@ fn find_matches(
         }
         for member in &status.members {
             let node = member.facts.as_ref().and_then(|facts| facts.node.as_deref());
-            if let Some(node) = node.filter(|node| terms.iter().all(|term| scorer(term, node) > 0))
+            if let Some(node) = node
+                && terms.iter().all(|term| scorer(term, node) > 0)
             {
                 *nodes.entry((&status.name.cluster, node)).or_default() += 1;
             }

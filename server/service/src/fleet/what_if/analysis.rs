@@ -115,10 +115,10 @@ fn impact_of_losing(status: &EnsembleStatus, lost: &[&Member]) -> AffectedEnsemb
         status.members.iter().map(|member| (member.myid, member.votes(), state_after(member))),
         status.weights.as_ref(),
     );
-    let keeps_copy = |member: &Member| {
-        member.storage.is_durable() == Some(true)
-            || (member.facts.is_some()
-                && (!is_lost(member) || member.storage.is_durable().is_none()))
+    let keeps_copy = |member: &Member| match member.storage.is_durable() {
+        Some(true) => true,
+        Some(false) => member.facts.is_some() && !is_lost(member),
+        None => member.facts.is_some(),
     };
     let has_unknown = status
         .members
