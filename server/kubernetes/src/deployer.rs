@@ -65,7 +65,10 @@ fn argo_application(kind: &str, meta: &ObjectMeta) -> Option<Deployer> {
 fn tracking_application<'a>(id: &'a str, kind: &str, meta: &ObjectMeta) -> Option<&'a str> {
     let (application, object) = id.split_once(':')?;
     let this_object = format!("/{kind}:{}/{}", meta.namespace.as_deref()?, meta.name.as_deref()?);
-    (!application.is_empty() && object.ends_with(&this_object)).then_some(application)
+    if application.is_empty() || !object.ends_with(&this_object) {
+        return None;
+    }
+    Some(application)
 }
 
 fn flux_object(meta: &ObjectMeta, kind: DeployerKind, group: &str) -> Option<Deployer> {

@@ -111,7 +111,10 @@ fn event_stem(event: &CoreEvent) -> Option<Stem> {
 /// Turns `zk-0` into `zk`.
 pub(super) fn strip_ordinal(name: &str) -> Option<&str> {
     let (stem, ordinal) = name.rsplit_once('-')?;
-    (!ordinal.is_empty() && ordinal.bytes().all(|b| b.is_ascii_digit())).then_some(stem)
+    if ordinal.is_empty() || !ordinal.bytes().all(|b| b.is_ascii_digit()) {
+        return None;
+    }
+    Some(stem)
 }
 
 /// Converts an event. The two versions of the events API store the time and count in different

@@ -207,12 +207,12 @@ pub fn check_settings(contents: &Contents, settings: &SettingValues) -> Option<R
         .get(&SettingKey::MaxBuffer)
         .and_then(|value| parse_number(value.trim()))
         .unwrap_or(DEFAULT_MAX_BUFFER);
+    if contents.max_buffer <= max_buffer {
+        return None;
+    }
     // A response also holds the znode's stat.
     let needed = contents.max_buffer.saturating_add(1).next_multiple_of(1 << 20);
-    (contents.max_buffer > max_buffer).then(|| RestoreFact::NeedsSetting {
-        key: SettingKey::MaxBuffer,
-        value: needed.to_string(),
-    })
+    Some(RestoreFact::NeedsSetting { key: SettingKey::MaxBuffer, value: needed.to_string() })
 }
 
 fn parse_number(text: &str) -> Option<u64> {
@@ -305,10 +305,10 @@ fn check_members(cx: &PlanContext<'_>, lost: &[MyId], inputs: &RestoreInputs) ->
 }
 
 fn check_ttl_znodes(backup: &BackupFacts) -> Option<Guard> {
-    backup
-        .contents
-        .has_ttl
-        .then(|| Guard::warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes }))
+    if !backup.contents.has_ttl {
+        return None;
+    }
+    Some(Guard::warns(RestoreFact::TtlZnodes { count: backup.contents.ttl_znodes }))
 }
 
 fn check_difference(status: &EnsembleStatus) -> Option<Guard> {
@@ -318,7 +318,10 @@ fn check_difference(status: &EnsembleStatus) -> Option<Guard> {
         .map(|member| member.myid)
         .filter(|myid| status.differs(*myid))
         .collect();
-    (!members.is_empty()).then(|| Guard::warns(RestoreFact::MembersDiffer { members }))
+    if members.is_empty() {
+        return None;
+    }
+    Some(Guard::warns(RestoreFact::MembersDiffer { members }))
 }
 
 fn content_of(member: &Member, inputs: &RestoreInputs) -> VolumeContent {

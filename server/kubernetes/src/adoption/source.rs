@@ -116,7 +116,10 @@ impl Reader {
         if variable.value_from.is_some() || value.contains("$(") {
             return Err(Refusal::Unreadable.of(name));
         }
-        Ok(Some(value.trim().to_owned()).filter(|value| !value.is_empty()))
+        match value.trim() {
+            "" => Ok(None),
+            value => Ok(Some(value.to_owned())),
+        }
     }
 
     fn take_switch(&mut self, name: &str) -> Result<Option<bool>, AdoptionFact> {

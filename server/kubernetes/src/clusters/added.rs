@@ -50,12 +50,9 @@ impl TokenAccess {
                 let response = reviews
                     .create(&PostParams::default(), &access_review(&permission, namespace))
                     .await;
-                if !response
-                    .map_err(|error| classify(&error))?
-                    .status
-                    .ok_or(ConnectionError::NotKubernetes)?
-                    .allowed
-                {
+                let review = response.map_err(|error| classify(&error))?;
+                let status = review.status.ok_or(ConnectionError::NotKubernetes)?;
+                if !status.allowed {
                     return Err(ConnectionError::Forbidden(Box::new(permission)));
                 }
             }
@@ -70,9 +67,10 @@ impl TokenAccess {
         let mut config =
             Config::new(self.connection.server.parse().map_err(|_| ConnectionError::NotHttps)?);
         config.auth_info.token = Some(self.token.clone().ok_or(ConnectionError::TokenNeededAgain)?);
-        let authority =
-            Some(self.connection.certificate_authority.as_str()).filter(|pem| !pem.is_empty());
-        config.root_cert = authority.map(input::parse_authority).transpose()?;
+        let authority = self.connection.certificate_authority.as_str();
+        if !authority.is_empty() {
+            config.root_cert = Some(input::parse_authority(authority)?);
+        }
         apply_client_defaults(&mut config);
         Ok(config)
     }

@@ -95,7 +95,10 @@ fn filter_candidate<'a>(
     let is_inconclusive = override_label(meta).is_none()
         && (MIN_CANDIDATE_SCORE..MIN_SCORE).contains(&score(&evidence));
     let may_serve = container.is_some_and(|container| !container_evidence(container).is_empty());
-    (is_inconclusive && may_serve).then_some((evidence, container))
+    if !is_inconclusive || !may_serve {
+        return None;
+    }
+    Some((evidence, container))
 }
 
 /// Returns whether a user has labelled the StatefulSet as not ZooKeeper.
@@ -120,7 +123,8 @@ fn filter_recognised<'a>(
             evidence.insert(0, strong(format!("label {IS_ZOOKEEPER}=true")));
             Some((evidence, container))
         }
-        _ => (score(&evidence) >= MIN_SCORE).then_some((evidence, container)),
+        _ if score(&evidence) >= MIN_SCORE => Some((evidence, container)),
+        _ => None,
     }
 }
 

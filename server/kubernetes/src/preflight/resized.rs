@@ -66,11 +66,10 @@ fn largest_expansion<'a>(
     let (template_bytes, template) = request(template)?;
     let ((bytes, size), claim) =
         claims.filter_map(|claim| request(claim).zip(claim.metadata.name.clone())).max()?;
-    (bytes > template_bytes).then_some(GuardFact::Preflight(PreflightFact::VolumeExpanded {
-        claim,
-        size,
-        template,
-    }))
+    if bytes <= template_bytes {
+        return None;
+    }
+    Some(GuardFact::Preflight(PreflightFact::VolumeExpanded { claim, size, template }))
 }
 
 /// Returns the requested size, parsed and as written.

@@ -17,7 +17,10 @@ impl World {
         // Skip drains that would by themselves destroy the only copy of ephemeral data.
         let keeps_data = self.servers[ordinal].disk == Disk::Durable || evicted.has_quorum(false);
         let is_allowed = ordinal < self.replicas && others_run;
-        (is_allowed && keeps_data && evicted.survives_rollout()).then_some(next)
+        if !is_allowed || !keeps_data || !evicted.survives_rollout() {
+            return None;
+        }
+        Some(next)
     }
 
     /// Loses a node together with its volume. A pod with ephemeral data is recreated elsewhere.
@@ -77,8 +80,10 @@ impl World {
         if !runs || !next.has_quorum(false) || !next.survives_rollout() {
             return None;
         }
-        let loses_data = next.clone().settle().has_lost_data;
-        (!loses_data).then_some(next)
+        if next.clone().settle().has_lost_data {
+            return None;
+        }
+        Some(next)
     }
 
     /// Returns whether the quorum survives the next pod deletion of a running rollout.

@@ -96,15 +96,17 @@ fn from_foreign(
     let is_config_known = has_literal_env(container)
         && (is_official_config || operator.is_some_and(|operator| is_upstream(objects, operator)));
     let heap_mb = if has_literal_env(container) { heap_mb(container) } else { None };
+    let acls_skipped = match operator {
+        Some(operator) if skips_acls(operator) => Some(SkippedBy::Operator),
+        None if settings.contains(&to_owned_pair((flags::SKIP_ACL, "yes"))) => {
+            Some(SkippedBy::Settings)
+        }
+        _ => None,
+    };
     Startup {
         heap_mb,
         heap_above_limit: above_limit(container, heap_mb),
-        acls_skipped: match operator {
-            Some(operator) => skips_acls(operator).then_some(SkippedBy::Operator),
-            None => settings
-                .contains(&to_owned_pair((flags::SKIP_ACL, "yes")))
-                .then_some(SkippedBy::Settings),
-        },
+        acls_skipped,
         snapshots_open: is_config_known
             && !flags::are_snapshots_disabled(
                 settings.iter().map(|(key, value)| (key.as_str(), value.as_str())),
@@ -170,7 +172,10 @@ fn above_limit(container: &Container, heap_mb: Option<u32>) -> Option<(u32, u32)
     let limit = Quantity::parse(&container.resources.as_ref()?.limits.as_ref()?.get("memory")?.0)?;
     let limit_mb = u32::try_from(limit.mib()).ok()?;
     let heap_mb = heap_mb?;
-    (limit_mb > 0 && heap_mb >= limit_mb).then_some((heap_mb, limit_mb))
+    if limit_mb == 0 || heap_mb < limit_mb {
+        return None;
+    }
+    Some((heap_mb, limit_mb))
 }
 
 fn to_owned_pair((key, value): (&str, &str)) -> (String, String) {

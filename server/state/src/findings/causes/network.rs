@@ -24,6 +24,9 @@ pub fn tls_only(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let has_failed = view.probe.tls_failure.as_ref().is_some_and(|(at, _)| scene.is_recent(*at));
     let is_tls_only = view.member.state == MemberState::Unknown
         && (view.probe.tls_only == Some(true) || (is_declared && has_failed));
+    if !is_tls_only {
+        return None;
+    }
     let myid = view.member.myid;
     let failure = view.probe.tls_failure.iter().map(|(at, cause)| Clue {
         myid,
@@ -31,10 +34,7 @@ pub fn tls_only(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
         source: ClueSource::Poll,
         text: cause.clone(),
     });
-    is_tls_only.then(|| Cause {
-        finding: Finding::TlsOnly { members: vec![myid] },
-        clues: failure.collect(),
-    })
+    Some(Cause { finding: Finding::TlsOnly { members: vec![myid] }, clues: failure.collect() })
 }
 
 /// The only known voter is looking for others.
@@ -84,16 +84,9 @@ fn is_refusal_by(sighting: &Sighting, myid: MyId) -> bool {
 /// of its own is unreachable anyway.
 pub fn names(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     let read_at = view.probe.inspection.as_ref()?.log_read_at.filter(|at| scene.is_recent(*at))?;
-    let is_waiting = |peer: &Peer| {
-        !scene.is_explained(peer.myid)
-            && scene
-                .views
-                .iter()
-                .any(|other| other.member.myid == peer.myid && is_stuck(&other.member, read_at))
-    };
     let peers = || {
         view.sightings().filter_map(|sighting| match &sighting.sign {
-            Sign::PeerUnreachable(peer, _) if is_waiting(peer) => {
+            Sign::PeerUnreachable(peer, _) if is_waiting(scene, peer, read_at) => {
                 Some((peer, sighting.to_clue(view.member.myid)))
             }
             _ => None,
@@ -116,6 +109,13 @@ pub fn names(scene: &Scene<'_>, view: &MemberView<'_>) -> Option<Cause> {
     })
 }
 
+fn is_waiting(scene: &Scene<'_>, peer: &Peer, at: Timestamp) -> bool {
+    if scene.is_explained(peer.myid) {
+        return false;
+    }
+    scene.views.iter().any(|other| other.member.myid == peer.myid && is_stuck(&other.member, at))
+}
+
 fn outdated_address(scene: &Scene<'_>, peer: &Peer, seen_at: Timestamp) -> Option<ServerFault> {
     let member = scene.observed.members.iter().find(|member| member.myid == peer.myid)?;
     let address = peer.address.clone()?;
@@ -123,11 +123,10 @@ fn outdated_address(scene: &Scene<'_>, peer: &Peer, seen_at: Timestamp) -> Optio
     let is_pod_host = peer.host.split('.').next() == Some(member.names.host.as_str());
     let facts = member.facts.as_ref().filter(|facts| has_settled_address(facts, seen_at))?;
     let is_outdated = is_pod_host && !is_same_address(&address, facts.ip.as_deref()?);
-    is_outdated.then(|| ServerFault::AddressOutdated {
-        myid: peer.myid,
-        host: peer.host.clone(),
-        address,
-    })
+    if !is_outdated {
+        return None;
+    }
+    Some(ServerFault::AddressOutdated { myid: peer.myid, host: peer.host.clone(), address })
 }
 
 /// Connections to running members fail, and the member needs them: they include the leader, or the

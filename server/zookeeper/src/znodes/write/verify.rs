@@ -29,8 +29,10 @@ impl Session {
             (_, Ok((_, stat))) if write.czxid().is_some_and(|czxid| czxid != stat.czxid) => None,
             (Write::Delete { .. }, Err(ReadError::NoNode)) => Some(true),
             (Write::Create { .. }, Err(ReadError::NoNode)) => Some(false),
-            (Write::Create { data, .. }, Ok((current, stat))) => {
-                (stat.version == 0 && current == *data).then_some(true)
+            (Write::Create { data, .. }, Ok((current, stat)))
+                if stat.version == 0 && current == *data =>
+            {
+                Some(true)
             }
             (Write::Set { data, version, .. }, Ok((current, stat))) => match stat.version - version
             {
@@ -45,8 +47,8 @@ impl Session {
                 1 if self.has_acl(path, acl, &stat).await => Some(true),
                 _ => None,
             },
-            (Write::Delete { version, .. }, Ok((_, stat))) => {
-                (stat.version == *version).then_some(false)
+            (Write::Delete { version, .. }, Ok((_, stat))) if stat.version == *version => {
+                Some(false)
             }
             _ => None,
         }
