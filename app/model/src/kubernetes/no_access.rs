@@ -1,31 +1,25 @@
 //! Known reasons that a cluster's API server is inaccessible, other than a lack of response.
 
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
 
 /// The reason that Menagerie can't access a cluster. Contains no file content or plugin output,
 /// which might be secret.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, IntoStaticStr)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
-#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum NoAccess {
     /// The API server rejects the credentials: the token or certificate has expired or was never
     /// valid.
     #[error("the API server refuses the credentials (401)")]
-    #[strum(serialize = "credentials_refused")]
     Refused,
     /// A file is missing or unreadable.
     #[error("{0} cannot be read")]
-    #[strum(serialize = "file_unreadable")]
     File(String),
     /// The kubeconfig or the in-cluster configuration is invalid.
     #[error("the cluster credentials are unusable: {0}")]
-    #[strum(serialize = "access_unusable")]
     Unusable(String),
     /// The exec credential plugin failed.
     #[error("the sign-in program {program} {failure}")]
     #[serde(rename = "program")]
-    #[strum(serialize = "sign_in_program")]
     ExecPlugin {
         /// The command, as written in the kubeconfig.
         program: String,
@@ -50,11 +44,4 @@ pub enum ExecFailure {
     #[error("gave no credentials")]
     #[serde(rename = "mute")]
     NoCredentials,
-}
-
-impl NoAccess {
-    /// Returns the key used in the REST API.
-    pub fn key(&self) -> &'static str {
-        self.into_str()
-    }
 }
