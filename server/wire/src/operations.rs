@@ -143,7 +143,8 @@ pub struct Operation {
     pub wish: Option<ControlRequest>,
     /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`,
     /// `timed_out`, `guard_failed`, `ensemble_gone`, `deletion_hangs`, `image_not_pulled`,
-    /// `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle` or `trigger_unheard`.
+    /// `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle`, `trigger_unheard` or
+    /// `restore_failed`.
     #[schema(value_type = Option<String>)]
     pub trouble: Option<FailureKind>,
     /// A human-readable explanation of `trouble`.

@@ -217,9 +217,9 @@ pub struct PolicyCheck {
     pub scope: String,
     /// Whom to ask; may be empty.
     pub contact: String,
-    /// `action`, `restarts_members`, `preset`, `custom_size`, `version`, `pod_entries`, `ceiling`,
-    /// `hides_usage`, `window` or `freeze`. It is `unreadable` or `unavailable` if the policy
-    /// couldn't be loaded.
+    /// `action`, `restarts_members`, `preset`, `custom_size`, `version`, `pod_entries`,
+    /// `not_granted`, `ceiling`, `hides_usage`, `window` or `freeze`. It is `unreadable` or
+    /// `unavailable` if the policy couldn't be loaded.
     #[schema(value_type = String)]
     pub rule: PolicyRule,
     /// `refuses`, `needs_approval`, `waits` or `passes`.
