@@ -207,7 +207,6 @@ pub struct FleetPage {
     /// Whether the viewer can create ensembles in any scope.
     pub can_create: bool,
     /// Whether the viewer can make a bulk change in any scope.
-    #[serde(default)]
     pub can_change: bool,
     /// Server time when the page was built.
     pub now: Timestamp,

@@ -27,10 +27,8 @@ pub struct OperationPage {
     /// The ensemble's current status. `None` if it doesn't exist yet or no longer does.
     pub status: Option<EnsembleStatus>,
     /// The ensemble for the frame around the page. `None` like `status`, and for REST.
-    #[serde(default)]
     pub frame: Option<Box<EnsemblePage>>,
     /// The action that recovers from an unsuccessful operation, if there is one.
-    #[serde(default)]
     pub recovery: Option<ActionKind>,
     /// Server time when the page was built.
     pub now: Timestamp,

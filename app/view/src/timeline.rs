@@ -82,7 +82,6 @@ pub struct TimelinePage {
     /// The cursor for older events, if there might be any.
     pub older: Option<Timestamp>,
     /// The operations that were requested in the range. Charts shade the time of each.
-    #[serde(default)]
     pub operations: Vec<OperationRow>,
     /// The first event for each marker and point, oldest first. It lacks the changes during an
     /// operation.

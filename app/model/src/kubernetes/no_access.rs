@@ -19,11 +19,9 @@ pub enum NoAccess {
     Unusable(String),
     /// The exec credential plugin failed.
     #[error("the sign-in program {program} {failure}")]
-    #[serde(rename = "program")]
     ExecPlugin {
         /// The command, as written in the kubeconfig.
         program: String,
-        #[serde(rename = "end")]
         failure: ExecFailure,
     },
 }
@@ -42,6 +40,5 @@ pub enum ExecFailure {
     Hangs,
     /// The plugin succeeded but printed no credentials.
     #[error("gave no credentials")]
-    #[serde(rename = "mute")]
     NoCredentials,
 }

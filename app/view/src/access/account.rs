@@ -90,7 +90,6 @@ pub struct SessionsPage {
     pub rows: Vec<SessionRow>,
     pub account: AccountId,
     /// `None` without a mail server.
-    #[serde(default)]
     pub email: Option<EmailSettings>,
     /// Whether the viewer may see the users page.
     pub can_admin: bool,

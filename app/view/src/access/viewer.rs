@@ -35,31 +35,23 @@ pub struct Viewer {
     /// Total number of ensembles.
     pub ensembles: u32,
     /// Number of changes that wait for this user.
-    #[serde(default)]
     pub waiting: u32,
     /// Number of firing alerts that aren't muted.
-    #[serde(default)]
     pub alerts: u32,
     /// Cordoned nodes that have members, by cluster.
-    #[serde(default)]
     pub cordoned: Vec<CordonedNodes>,
     pub clusters: Vec<ClusterState>,
     /// The user's saved views and those shared by others.
-    #[serde(default)]
     pub views: Vec<SavedView>,
     /// The sections that the user can use.
-    #[serde(default)]
     pub settings: Vec<SettingsSection>,
     /// Only set for the global administrators of a new installation.
-    #[serde(default)]
     pub checklist: Checklist,
     /// Whether actions can be recorded. If not, Menagerie is read-only.
     pub can_record: bool,
     /// The reason that the database is unusable. Only set for global administrators.
-    #[serde(default)]
     pub database_fault: Option<String>,
     /// Number of unreadable stored rows, by table. Only set for global administrators.
-    #[serde(default)]
     pub unreadable_rows: Vec<(String, u32)>,
 }
 

@@ -58,7 +58,6 @@ pub struct ConfigurePage {
     pub plan: Option<Plan>,
     /// The guard that blocks every change, shown in place of the form. A review has its plan
     /// instead.
-    #[serde(default)]
     pub blocked_by: Option<GuardFact>,
     /// When the settings were read.
     pub read_at: Timestamp,
@@ -81,7 +80,6 @@ pub struct PodTemplatePage {
     pub plan: Option<Plan>,
     /// The guard that blocks every change, shown in place of the form. A review has its plan
     /// instead.
-    #[serde(default)]
     pub blocked_by: Option<GuardFact>,
     /// When the template was read.
     pub read_at: Timestamp,
@@ -107,7 +105,6 @@ pub struct UpgradePage {
     /// The guard that blocks every upgrade, if any.
     pub blocked_by: Option<GuardFact>,
     /// The command to use if Menagerie can't upgrade such an ensemble.
-    #[serde(default)]
     pub command: Option<Remedy>,
     /// Server time when the page was built.
     pub now: Timestamp,

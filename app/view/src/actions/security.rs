@@ -37,7 +37,6 @@ pub struct SecurityOverview {
     /// viewer may list clients.
     pub plaintext_clients: Option<Clients>,
     /// `None` unless OpenSaola runs the ensemble.
-    #[serde(default)]
     pub platform: Option<PlatformLogin>,
 }
 

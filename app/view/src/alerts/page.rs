@@ -25,7 +25,6 @@ pub struct AlertsPage {
     /// The most urgent first.
     pub firing: AlertList,
     /// Those that no firing alert reports. Only the fleet's first page has them.
-    #[serde(default)]
     pub findings: FleetFindings,
     /// The rules of all alerts before filtering, each with the number that are firing.
     pub rules: Vec<(Rule, usize)>,
@@ -59,7 +58,6 @@ pub struct AlertRow {
     /// Whether the viewer can acknowledge and mute the alert.
     pub can_change: bool,
     /// The remedies for a firing alert. Only the alerts page fills them in.
-    #[serde(default)]
     pub remedies: Vec<Remedy>,
 }
 
@@ -131,13 +129,11 @@ pub struct ReceiversPage {
     pub more: u32,
     pub hosts: Vec<AllowedHost>,
     /// Whether the viewer administers any scope.
-    #[serde(default)]
     pub is_admin: bool,
     pub can_change_hosts: bool,
     /// Whether an encryption key is configured.
     pub can_store_secrets: bool,
     /// The domains that e-mail may go to. Empty without a mail server.
-    #[serde(default)]
     pub mail_domains: Vec<String>,
     /// The topics that the viewer can subscribe to.
     pub topics: Vec<Topic>,
@@ -165,7 +161,6 @@ pub struct Receiver {
     /// The host of a console receiver. `None` for one from the configuration file.
     pub host: Option<String>,
     /// The recipients of a console receiver of e-mail.
-    #[serde(default)]
     pub to: Vec<String>,
     /// The reason that every delivery will fail, if it is known without sending.
     pub error: Option<DeliveryError>,

@@ -14,25 +14,20 @@ pub struct BackupsPage {
     /// The ensemble, which might no longer exist.
     pub ensemble: EnsembleName,
     /// `None` if the ensemble is gone.
-    #[serde(default)]
     pub coverage: Option<Coverage>,
     /// `None` if no backups are scheduled.
     pub schedule: Option<ScheduleSettings>,
     /// Newest first.
     pub backups: Vec<Backup>,
     /// The time of the first of `backups` that is of the ensemble which has the name now.
-    #[serde(default)]
     pub own_portable_since: Option<Timestamp>,
-    #[serde(default)]
     pub exact: ExactBackups,
-    #[serde(default)]
     pub rehearsals: Rehearsals,
     /// Newest first, each with the client address of its target ensemble.
     pub restores: Vec<(Restore, Option<String>)>,
     /// Whether the viewer can create, download and restore backups.
     pub can_manage: bool,
     /// Whether the viewer can download backups, and bring their znodes back.
-    #[serde(default)]
     pub can_restore: bool,
     /// Possible restore targets: ensembles that appear empty and that the viewer administers.
     pub targets: Vec<String>,
@@ -74,7 +69,6 @@ pub struct BackupSummary {
     pub can_download: bool,
     /// Whether an earlier ensemble of this name had its own schedule, and none has been chosen for
     /// this one.
-    #[serde(default)]
     pub needs_schedule: bool,
 }
 

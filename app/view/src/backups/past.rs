@@ -95,7 +95,6 @@ pub struct PastWrite {
     pub after: Option<PastVersion>,
     /// If the write is a deletion that the viewer can undo, the last transaction at which the
     /// subtree was whole.
-    #[serde(default)]
     pub whole_at: Option<Zxid>,
 }
 
@@ -105,7 +104,6 @@ pub struct PastVersion {
     /// The first entries, with masked digests and shortened IDs. Empty if the data is hidden by it.
     pub acl: Vec<String>,
     /// The number of entries that aren't listed.
-    #[serde(default)]
     pub more_acl: u64,
 }
 

@@ -20,20 +20,15 @@ pub struct ClientSession {
     pub requests: u64,
     /// Requests per second between the last two readings, pings included. `None` without an earlier
     /// reading of its member.
-    #[serde(default)]
     pub rate: Option<f64>,
     /// Writes per second in the last minute whose logs are shipped. `None` without those, or if the
     /// viewer may not read every znode.
-    #[serde(default)]
     pub write_rate: Option<f64>,
     /// How often the session has moved to another connection while the list was being read.
-    #[serde(default)]
     pub reconnects: u32,
     /// Whether Menagerie opened the session.
-    #[serde(default)]
     pub is_own: bool,
     /// The names that it has logged in with, if a member has logged them.
-    #[serde(default)]
     pub user: Option<String>,
     /// Number of queued requests.
     pub outstanding: u64,
@@ -44,7 +39,6 @@ pub struct ClientSession {
     pub watches: Option<u64>,
     /// The number of its ephemeral znodes that the viewer can see. `None` if they couldn't be
     /// counted.
-    #[serde(default)]
     pub ephemerals: Option<u64>,
     /// The first of those znodes.
     pub znodes: Vec<ZnodePath>,

@@ -22,10 +22,8 @@ pub struct ClientAccess {
     /// How Menagerie authenticates for the viewer. The members don't report what they require.
     pub authentication: Authentication,
     /// Set if Menagerie has given the members TLS. They then need no client certificate.
-    #[serde(default)]
     pub own_tls: Option<OwnTls>,
     /// The Secrets with the current password of each SASL user that Menagerie has created.
-    #[serde(default)]
     pub user_secrets: Vec<String>,
 }
 

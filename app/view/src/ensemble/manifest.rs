@@ -30,7 +30,6 @@ pub struct Manifest {
     pub read_at: Timestamp,
     /// The objects that OpenSaola's package creates for Prometheus. Those that are present are also
     /// in `objects`.
-    #[serde(default)]
     pub monitoring: Vec<(ObjectRef, Presence)>,
 }
 

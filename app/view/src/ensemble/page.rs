@@ -122,7 +122,6 @@ pub struct EnsemblePage {
     pub status: EnsembleStatus,
     pub buttons: Vec<ActionButton>,
     /// One for each of the status's findings, in the same order.
-    #[serde(default)]
     pub diagnoses: Vec<Diagnosis>,
     pub client_access: ClientAccess,
     pub can_read_znodes: bool,
@@ -139,7 +138,6 @@ pub struct EnsemblePage {
     /// The accepted findings.
     pub accepted: Vec<Acceptance>,
     /// Newest first.
-    #[serde(default)]
     pub requests: Vec<WaitingRequest>,
     /// The most recent operations.
     pub operations: Vec<OperationRow>,

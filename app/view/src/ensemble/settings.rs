@@ -35,7 +35,6 @@ pub struct SettingsPage {
     pub security: Result<Option<SecurityOverview>, AppError>,
     pub buttons: Vec<ActionButton>,
     /// Whether the viewer can let it take tenants.
-    #[serde(default)]
     pub can_share: bool,
     pub now: Timestamp,
 }

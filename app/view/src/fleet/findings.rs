@@ -24,7 +24,6 @@ pub struct FindingRow {
     /// Whether the viewer can accept the finding.
     pub can_accept: bool,
     /// Set by the service.
-    #[serde(default)]
     pub remedies: Vec<Remedy>,
 }
 

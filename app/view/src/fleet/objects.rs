@@ -15,7 +15,6 @@ pub struct ObjectsPage {
     pub retained: Vec<RetainedRow>,
     pub hidden: Vec<HiddenRow>,
     /// `None` unless there is a store for backups, and the viewer administers a cluster.
-    #[serde(default)]
     pub store: Option<crate::backups::stored::StoreOverview>,
     /// Server time when the page was built.
     pub now: Timestamp,
@@ -26,7 +25,6 @@ pub struct ObjectsPage {
 pub struct RetainedRow {
     pub retained: RetainedVolumes,
     /// `None` unless Menagerie deleted the ensemble.
-    #[serde(default)]
     pub last_run: Option<LastRun>,
     /// Whether the viewer can create an ensemble that reuses the volumes.
     pub can_reuse: bool,

@@ -116,7 +116,6 @@ pub struct WhatIfPage {
     /// The domains to choose from, worst first.
     pub domains: Vec<FailureDomain>,
     /// The pods to choose from, as `namespace/name`.
-    #[serde(default)]
     pub pods: Vec<String>,
 }
 

@@ -43,7 +43,6 @@ pub struct ComparePage {
     pub can_copy: bool,
     /// `None` without a policy.
     pub policy: Option<PolicyDecision>,
-    #[serde(default)]
     pub reason_prompt: ReasonPrompt,
     /// The cursor for the next page, or `None` at the end.
     pub next: Option<String>,

@@ -44,6 +44,5 @@ pub struct ImportPreview {
     pub is_complete: bool,
     /// `None` without a policy.
     pub policy: Option<PolicyDecision>,
-    #[serde(default)]
     pub reason_prompt: ReasonPrompt,
 }

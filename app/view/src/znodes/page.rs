@@ -40,7 +40,6 @@ pub struct ZnodePage {
     /// `None` without the READ or ADMIN permission.
     pub acl: Option<Vec<Acl>>,
     /// Whether the members are known to skip ACL checks, so that the ACL has no effect.
-    #[serde(default)]
     pub acl_skipped: bool,
     /// The actions that the viewer's roles allow.
     pub actions: Vec<ZnodeAction>,
@@ -49,7 +48,6 @@ pub struct ZnodePage {
     pub changes: Option<Vec<ZnodeChangeRecord>>,
     pub ephemeral_owner: SessionOwner,
     /// The quota that applies, which may be set on an ancestor.
-    #[serde(default)]
     pub quota: Option<Quota>,
     /// The waiting clients, if the znode is a lock or an election.
     pub queue: Option<Queue>,
@@ -107,7 +105,6 @@ pub struct QueueEntry {
     pub client: Option<KnownClient>,
     /// Whether neither the members' lists nor the records have the session. It is false if they
     /// couldn't be read.
-    #[serde(default)]
     pub is_unseen: bool,
 }
 
@@ -123,10 +120,8 @@ pub struct ZnodeChangePage {
     /// Set if the change also affects descendants.
     pub subtree: Option<SubtreeSummary>,
     /// Set if the change deletes children, and its filter is valid.
-    #[serde(default)]
     pub clear: Option<ClearPreview>,
     /// Why an ACL can only be set for this znode, although it has descendants.
-    #[serde(default)]
     pub subtree_refusal: Option<Box<AppError>>,
     /// The znode's owner, in which case the user must type its name to confirm.
     pub owner: Option<ZnodeOwner>,
@@ -138,7 +133,6 @@ pub struct ZnodeChangePage {
     pub locks_out: bool,
     /// A concurrent write, if there was one.
     pub conflict: Option<Conflict>,
-    #[serde(default)]
     pub reason_prompt: ReasonPrompt,
     /// `None` without a policy.
     pub policy: Option<PolicyDecision>,

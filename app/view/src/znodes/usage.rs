@@ -29,7 +29,6 @@ pub struct UsagePage {
     pub ensemble: EnsembleName,
     /// The current measurement.
     pub now: Usage,
-    #[serde(default)]
     pub detail: UsageDetail,
     /// The newest measurement of an earlier day.
     pub earlier: Option<Usage>,

@@ -16,8 +16,8 @@ use serde::{Deserialize, Serialize};
 /// The raw form input. It is sent in the URL, so it must contain no secrets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ConfigureForm {
-    #[serde(default)]
-    #[serde(rename = "typed")]
+    // An empty list leaves no parameter in the URL.
+    #[serde(default, rename = "typed")]
     pub inputs: Vec<SettingInput>,
     /// Whether to apply the change without restarting the members.
     #[serde(default, with = "checkbox")]

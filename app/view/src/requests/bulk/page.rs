@@ -81,7 +81,6 @@ fn setting_text(input: &SettingInput) -> &str {
 pub enum BulkPage {
     Form {
         /// The lines of the list of ensembles.
-        #[serde(default)]
         ensembles: Vec<String>,
         /// The versions to offer for an upgrade.
         versions: Vec<String>,

@@ -64,7 +64,6 @@ pub struct AppliedReply {
     pub next_path: ZnodePath,
     /// Parents whose sequence counters could not be carried over.
     pub counters_behind: Vec<ZnodePath>,
-    #[serde(default)]
     pub cleared: Option<ClearOutcome>,
 }
 
