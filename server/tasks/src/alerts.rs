@@ -45,21 +45,27 @@ struct AlertState {
     /// Whether another replica held the lease at the last check. A replica that has never reached
     /// Postgres is active, because a duplicate alert is better than none.
     is_standby: bool,
+    /// Whether replicas of an earlier release use the database. Alerting is then theirs, because
+    /// this one can read neither the lease nor the mutes.
+    has_earlier_replicas: Arc<AtomicBool>,
     /// The latest delivery attempt of each message, until it is stored.
     deliveries: HashMap<String, Delivery>,
 }
 
+impl AlertState {
+    fn is_active(&self) -> bool {
+        !self.is_standby && !self.has_earlier_replicas.load(Ordering::Relaxed)
+    }
+}
+
 /// Runs the alert loops until cancelled.
-///
-/// While replicas of an earlier release use the database, alerting is theirs: this one can read
-/// neither the lease nor the mutes.
 pub(crate) async fn run(
     services: Services,
     has_earlier_replicas: Arc<AtomicBool>,
     stop: CancellationToken,
 ) {
     let holder = Uuid::now_v7();
-    let state = Mutex::new(AlertState::default());
+    let state = Mutex::new(AlertState { has_earlier_replicas, ..AlertState::default() });
     let started_at = Instant::now();
     if !services.config.alerts.enabled {
         return;
@@ -68,7 +74,7 @@ pub(crate) async fn run(
         loop {
             sleep(EVALUATION_INTERVAL).await;
             let mut state = state.lock().await;
-            if !state.is_standby && !has_earlier_replicas.load(Ordering::Relaxed) {
+            if state.is_active() {
                 evaluate::evaluate_all(
                     &services,
                     &mut state.tracker,

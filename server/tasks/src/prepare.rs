@@ -28,12 +28,12 @@ pub(crate) async fn migrate_schema(
 async fn migrate_once(services: &Services, has_earlier_replicas: &AtomicBool) -> Result<()> {
     let ready = async {
         services.store.check_connection().await?;
-        let migrated = services.store.migrate().await;
-        let is_blocked = matches!(migrated, Err(menagerie_store::Error::EarlierReplicas { .. }));
-        has_earlier_replicas.store(is_blocked, Ordering::Relaxed);
-        migrated
+        services.store.migrate().await
     };
-    let ready = ready.await.map_err(Error::from);
+    let ready = ready.await;
+    let is_blocked = matches!(ready, Err(menagerie_store::Error::EarlierReplicas { .. }));
+    has_earlier_replicas.store(is_blocked, Ordering::Relaxed);
+    let ready = ready.map_err(Error::from);
     services.database_error.send_replace(ready.as_ref().err().map(Error::chain));
     ready?;
     info!("Postgres is ready");
