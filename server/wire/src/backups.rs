@@ -109,7 +109,6 @@ pub struct NewRestore {
     pub into: String,
     /// ACL entries such as `sasl:kafka:cdrwa`, to replace those whose digests are missing from the
     /// backup.
-    // Always sent: an older server rejects it, and wouldn't report that a restore is incomplete.
     #[serde(default)]
     pub substitute_acl: Vec<String>,
     pub reason: String,

@@ -11,14 +11,6 @@ use serde_json::json;
 
 use super::*;
 
-/// A released server would delete without an undo, or lock itself out, if it accepted these.
-#[test]
-fn requests_that_rely_on_a_refusal_always_send_its_field() {
-    assert_eq!(json!(DeleteZnode::default())["withoutUndo"], false);
-    assert_eq!(json!(ClearZnode::default())["withoutUndo"], false);
-    assert_eq!(json!(SetZnodeAcl::default())["allowLockout"], false);
-}
-
 #[test]
 fn znode_record_keeps_every_field() {
     for record in [

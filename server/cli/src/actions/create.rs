@@ -32,7 +32,6 @@ impl Create {
     /// Builds the request body.
     ///
     /// The `field=value` arguments stay untyped JSON, so that the server decides which ones exist.
-    /// Parsing them into [`NewEnsemble`] would reject the fields of a newer server.
     pub(crate) fn body(&self, reason: String, plan: Option<String>) -> Result<Value, Failure> {
         let [cluster, namespace, name] = split_name(&self.ensemble, "cluster/namespace/name")?;
         let fields = self

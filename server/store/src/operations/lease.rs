@@ -27,7 +27,7 @@ impl Store {
     /// abort was requested. The recreation of a StatefulSet and a restore that has begun may have
     /// left the members without a controller or on hold, so they are left for a day.
     ///
-    /// An operation that this version can't read is left unchanged, for a replica that can.
+    /// An operation that can't be read is skipped and left unchanged, so that it blocks no other.
     pub async fn lease_next(
         &self,
         holder: &str,

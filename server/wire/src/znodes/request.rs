@@ -130,7 +130,6 @@ pub struct SetZnodeAcl {
     pub needs_undo: bool,
     /// Accept an ACL that may leave Menagerie without READ or ADMIN, so that it can't undo the
     /// change.
-    // Always sent, so that a server without this check rejects the request.
     #[serde(rename = "allowLockout")]
     pub allow_lockout: bool,
     /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
@@ -200,7 +199,6 @@ pub struct DeleteZnode {
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
     /// Delete even if that can't be undone. Without it, such a delete is refused.
-    // Always sent, so that a server without this check rejects the request.
     #[serde(rename = "withoutUndo")]
     pub without_undo: bool,
     /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
@@ -265,7 +263,6 @@ pub struct ClearZnode {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub needs_undo: bool,
     /// Delete the batch even if that can't be undone. Without it, such a batch is refused.
-    // Always sent, so that a server without this check rejects the request.
     pub without_undo: bool,
     /// The parent's name, as confirmation.
     pub confirm: String,
