@@ -7,6 +7,7 @@ use app::{
     server_fns::{Backend, HelpPage},
 };
 use async_trait::async_trait;
+use backon::{ConstantBuilder, Retryable};
 use menagerie_api::problem;
 use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_model::{
@@ -109,7 +110,6 @@ use menagerie_view::{
         usage::UsagePage,
     },
 };
-use tokio::time::sleep;
 
 use crate::http::{
     help,
@@ -118,7 +118,7 @@ use crate::http::{
 };
 
 /// Retry count and delay for a page that shows a new secret.
-const MAX_RETRIES: u8 = 5;
+const MAX_RETRIES: usize = 5;
 const RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// The backend for one request of a signed-in user.
@@ -150,14 +150,9 @@ impl UserBackend {
         T: Send,
         F: Future<Output = Result<T>> + Send,
     {
-        let mut retries = if self.secret.is_some() { MAX_RETRIES } else { 0 };
-        loop {
-            match read().await {
-                Err(_) if retries > 0 => retries -= 1,
-                result => return self.map_error(result),
-            }
-            sleep(RETRY_DELAY).await;
-        }
+        let has_secret = self.secret.is_some();
+        let backoff = ConstantBuilder::new().with_delay(RETRY_DELAY).with_max_times(MAX_RETRIES);
+        self.map_error(read.retry(backoff).when(|_| has_secret).await)
     }
 }
 
