@@ -15,8 +15,8 @@ use crate::Explained;
 pub struct TimelineMessages {
     pub title: &'static str,
     pub range: &'static str,
-    /// The labels of the time ranges, in the order of `RANGES`.
-    pub ranges: [&'static str; 8],
+    /// The label of a preset range of this many milliseconds.
+    pub preset: fn(i64) -> String,
     pub move_back: &'static str,
     pub move_forward: &'static str,
     pub zoom_in: &'static str,

@@ -74,11 +74,11 @@ fn result_label(result: &SearchHit) -> String {
             )
         }
         SearchHit::User { name } => name.clone(),
-        SearchHit::Page { page, .. } => (messages().destinations.global)(*page)[0].to_owned(),
+        SearchHit::Page { page, .. } => (messages().destinations.global)(*page).title.to_owned(),
         SearchHit::Subpage { ensemble, page } => {
             format!(
                 "{} {}/{}",
-                (messages().destinations.subpage)(*page)[0],
+                (messages().destinations.subpage)(*page).title,
                 ensemble.namespace,
                 ensemble.name
             )

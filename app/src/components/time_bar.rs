@@ -20,15 +20,15 @@ use crate::{
 pub fn TimeBar(axis: TimeAxis) -> impl IntoView {
     let text = &messages().timeline;
     let window = &axis.window;
-    let preset = |((key, _), label): ((&str, i64), &'static str)| {
+    let preset = |(key, span_ms): (&str, i64)| {
         let href = axis.url(&TimeQuery { at: window.query.at.clone(), ..window.preset(key) });
         view! {
             <a class="btn" href=href aria-current=(key == window.query.range).then_some("true")>
-                {label}
+                {(text.preset)(span_ms)}
             </a>
         }
     };
-    let presets = RANGES.into_iter().zip(text.ranges).map(preset).collect_view();
+    let presets = RANGES.into_iter().map(preset).collect_view();
     let steps = [
         ("←", text.move_back, Some(window.shifted(-1))),
         ("−", text.zoom_out, window.zoomed_out()),

@@ -3,7 +3,9 @@ use menagerie_model::{
     timeline::Marker,
     timeline::series::Metric,
     timeline::{Event, MemberEvent},
+    timestamp::{DAY, HOUR, MINUTE},
 };
+use menagerie_view::timeline::range::MAX_SPAN_MS;
 
 use crate::{
     Explained, Messages,
@@ -14,16 +16,12 @@ use crate::{
 pub const TIMELINE: TimelineMessages = TimelineMessages {
     title: text!("Timeline", "时间线"),
     range: text!("Range", "时间范围"),
-    ranges: [
-        text!("5 min", "5 分钟"),
-        text!("15 min", "15 分钟"),
-        text!("1 h", "1 小时"),
-        text!("6 h", "6 小时"),
-        text!("24 h", "24 小时"),
-        text!("7 d", "7 天"),
-        text!("30 d", "30 天"),
-        text!("1 y", "1 年"),
-    ],
+    preset: |span_ms| match span_ms {
+        ..HOUR => message!("{} min", "{} 分钟", span_ms / MINUTE),
+        HOUR..=DAY => message!("{} h", "{} 小时", span_ms / HOUR),
+        MAX_SPAN_MS => message!("1 y", "1 年"),
+        _ => message!("{} d", "{} 天", span_ms / DAY),
+    },
     move_back: text!("Move back", "更早时段"),
     move_forward: text!("Move forward", "更晚时段"),
     zoom_in: text!("Zoom in", "放大"),

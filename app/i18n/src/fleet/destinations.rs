@@ -4,10 +4,15 @@ use menagerie_model::actions::ActionKind;
 use menagerie_view::fleet::search::{GlobalPage, Subpage};
 
 pub struct DestinationMessages {
-    /// The title, and other words that find the page.
-    pub global: fn(GlobalPage) -> [&'static str; 2],
-    /// The title, and other words that find the page.
-    pub subpage: fn(Subpage) -> [&'static str; 2],
+    pub global: fn(GlobalPage) -> Names,
+    pub subpage: fn(Subpage) -> Names,
     /// The words that find an action, besides its title.
     pub action: fn(ActionKind) -> &'static str,
+}
+
+/// What the search finds a page by.
+pub struct Names {
+    pub title: &'static str,
+    /// Other words, separated by spaces.
+    pub keywords: &'static str,
 }

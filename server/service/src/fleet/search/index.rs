@@ -208,9 +208,9 @@ mod tests {
         for text in Language::iter().map(Messages::for_language) {
             let pages = GlobalPage::VARIANTS
                 .iter()
-                .map(|page| ((text.destinations.global)(*page)[0], format!("{page:?}")));
+                .map(|page| ((text.destinations.global)(*page).title, format!("{page:?}")));
             let subpages = Subpage::VARIANTS.iter().map(|page| {
-                ((text.destinations.subpage)(*page)[0], format!("{page:?} zk-payments"))
+                ((text.destinations.subpage)(*page).title, format!("{page:?} zk-payments"))
             });
             let actions = ActionKind::MENU.map(|action| {
                 ((text.plan.action_title)(action), format!("{} zk-payments", action.into_str()))

@@ -1,7 +1,7 @@
 //! Finds pages and actions by their titles in any language. In `restart orders`, the terms that
 //! aren't in the title select ensembles.
 
-use menagerie_i18n::Messages;
+use menagerie_i18n::{Messages, fleet::destinations::Names};
 use menagerie_model::{
     EnsembleName, IntoEnumIterator, Language, actions::ActionKind, znodes::ZnodePath,
 };
@@ -51,8 +51,9 @@ pub fn find(context: &SearchContext, terms: &[String], scorer: Scorer) -> Vec<(u
         );
     }
     for action in ActionKind::MENU {
-        let Some(names) = remaining_terms(terms, |text| {
-            [(text.plan.action_title)(action), (text.destinations.action)(action)]
+        let Some(names) = remaining_terms(terms, |text| Names {
+            title: (text.plan.action_title)(action),
+            keywords: (text.destinations.action)(action),
         }) else {
             continue;
         };
@@ -85,7 +86,10 @@ fn znode_actions(context: &SearchContext, terms: &[String]) -> Vec<(u16, SearchH
     let (Some(ensemble), Some(path)) = (context.ensemble, &context.path) else { return Vec::new() };
     let mut hits = Vec::new();
     for action in ZnodeAction::iter() {
-        let remaining = remaining_terms(terms, |text| [(text.znode_change.open)(action), "znode"]);
+        let remaining = remaining_terms(terms, |text| Names {
+            title: (text.znode_change.open)(action),
+            keywords: "znode",
+        });
         if remaining.is_some_and(|terms| terms.is_empty()) {
             // "Delete" comes before "Delete children".
             let score = SELECTED_ZNODE + u16::from(action != ZnodeAction::Clear);
@@ -120,12 +124,10 @@ fn ensembles(
 
 /// Returns the terms that aren't part of a title or its keywords, or `None` if the query doesn't
 /// mention either.
-fn remaining_terms(
-    terms: &[String],
-    title: impl Fn(&Messages) -> [&'static str; 2],
-) -> Option<Vec<String>> {
-    let titles = Language::iter().flat_map(|language| title(Messages::for_language(language)));
-    let words = titles.collect::<Vec<_>>().join(" ").to_lowercase();
+fn remaining_terms(terms: &[String], names: impl Fn(&Messages) -> Names) -> Option<Vec<String>> {
+    let names = Language::iter().map(|language| names(Messages::for_language(language)));
+    let words: Vec<_> = names.flat_map(|names| [names.title, names.keywords]).collect();
+    let words = words.join(" ").to_lowercase();
     let (mentioned, remaining): (Vec<String>, Vec<String>) =
         terms.iter().cloned().partition(|term| is_mentioned(&words, term));
     mentioned.iter().any(|term| term.len() >= MIN_TERM_BYTES).then_some(remaining)
