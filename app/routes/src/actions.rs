@@ -104,7 +104,7 @@ pub fn delete_choice(name: &EnsembleName, volumes: bool) -> Href {
 /// Links to the form that expands volumes, or to its plan.
 pub fn expand_volumes(name: &EnsembleName, form: &ExpandForm) -> Href {
     let pairs = [
-        ("volume", form.volume.key().to_owned()),
+        ("volume", form.volume.into_str().to_owned()),
         ("storage", form.storage.clone()),
         ("review", checkbox::value(form.review).to_owned()),
     ];

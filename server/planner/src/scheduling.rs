@@ -33,7 +33,7 @@ pub(crate) fn check_template(
         .filter(|change| change.key == PodKey::AntiAffinity)
         .find_map(|change| change.after.as_deref());
     let anti_affinity =
-        anti_affinity.and_then(AntiAffinity::from_key).and_then(AntiAffinity::required_by_zone);
+        anti_affinity.and_then(|key| key.parse().ok()).and_then(AntiAffinity::required_by_zone);
     let Some(nodes) = nodes else {
         let mut guards = Vec::new();
         if is_tighter {

@@ -1,7 +1,7 @@
 //! The form that expands an ensemble's volumes, and the claims that it shows.
 
 use serde::{Deserialize, Serialize};
-use strum::EnumIter;
+use strum::{EnumIter, IntoStaticStr};
 
 use crate::{Uid, kubernetes::quantity::Quantity};
 
@@ -9,22 +9,16 @@ use crate::{Uid, kubernetes::quantity::Quantity};
 pub const DATA_TEMPLATE: &str = "data";
 
 /// One of a member's volumes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumIter)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumIter, IntoStaticStr,
+)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum VolumePurpose {
     #[default]
     Data,
     /// The transaction log, if it has a claim of its own.
     Log,
-}
-
-impl VolumePurpose {
-    pub const fn key(self) -> &'static str {
-        match self {
-            Self::Data => "data",
-            Self::Log => "log",
-        }
-    }
 }
 
 /// A member's PersistentVolumeClaim.

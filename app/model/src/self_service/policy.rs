@@ -23,7 +23,7 @@ mod window;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumString, IntoStaticStr, VariantArray};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::{
     Timestamp, access::Scope, actions::create::Preset, backups::mode::BackupMode,
@@ -148,16 +148,13 @@ impl Policy {
     Deserialize,
     EnumString,
     IntoStaticStr,
+    EnumIter,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum ReasonRule {
     Optional,
     Required,
-}
-
-impl ReasonRule {
-    pub const ALL: [Self; 2] = [Self::Optional, Self::Required];
 }
 
 /// Returns whether one of the policies that cover an ensemble makes the reason for a change to

@@ -44,7 +44,10 @@ pub fn ExpandVolumes() -> impl IntoView {
             ..PlanForm::new(
                 &plan,
                 routes::expand_volumes(&page.name, &page.form),
-                vec![("volume", page.form.volume.key().to_owned()), ("storage", page.form.storage)],
+                vec![
+                    ("volume", page.form.volume.into_str().to_owned()),
+                    ("storage", page.form.storage),
+                ],
             )
         };
         erased(view! { <PlanView plan plan_form confirming /> })
@@ -105,7 +108,7 @@ fn size_form(page: ExpandPage) -> AnyView {
                 <tbody>{rows}</tbody>
             </table>
             <form class="body stack" method="get" action=routes::action(&name, ACTION).to_string()>
-                <input type="hidden" name="volume" value=volume.key() />
+                <input type="hidden" name="volume" value=volume.into_str() />
                 <input type="hidden" name="review" value="yes" />
                 <Field name="storage" label=text.size value hint=text.size_hint error />
                 <div class="row">

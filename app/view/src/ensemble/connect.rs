@@ -1,7 +1,7 @@
 //! How clients connect to an ensemble, with example programs.
 
 use serde::{Deserialize, Serialize};
-use strum::EnumIter;
+use strum::{EnumIter, IntoStaticStr};
 
 /// The local address of the port-forward command.
 pub const FORWARDED_ADDRESS: &str = "localhost:2181";
@@ -84,26 +84,28 @@ fn is_short_name(host: &str) -> bool {
 
 /// How a client proves its identity with a password.
 #[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumIter,
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    IntoStaticStr,
 )]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Authentication {
     #[default]
+    #[strum(serialize = "none")]
     Anonymous,
     Digest,
     /// SASL with DIGEST-MD5.
     Sasl,
-}
-
-impl Authentication {
-    /// Returns the key used in URLs and templates.
-    pub const fn key(self) -> &'static str {
-        match self {
-            Self::Anonymous => "none",
-            Self::Digest => "digest",
-            Self::Sasl => "sasl",
-        }
-    }
 }
 
 /// An example program for one client library.
@@ -135,9 +137,9 @@ impl Snippet {
                 .strip_prefix('[')
                 .and_then(|rest| rest.split_once(']'))
                 .unwrap_or((transport, line));
-            is_supported |= condition == authentication.key();
+            is_supported |= condition == authentication.into_str();
             if condition == transport
-                || condition == authentication.key()
+                || condition == authentication.into_str()
                 || condition == "mtls" && has_client_certificate
             {
                 lines.push(code);

@@ -137,7 +137,7 @@ impl Cluster {
             // none.
             values
                 .entry(PodKey::AntiAffinity)
-                .or_insert_with(|| AntiAffinity::Off.key().to_owned());
+                .or_insert_with(|| AntiAffinity::Off.into_str().to_owned());
             values
         }))
     }

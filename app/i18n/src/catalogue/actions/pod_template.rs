@@ -256,7 +256,7 @@ const fn refusal(reason: ReadOnlyReason) -> &'static str {
 }
 
 fn choice(key: PodKey, value: &str) -> String {
-    match AntiAffinity::from_key(value) {
+    match value.parse().ok() {
         _ if (key, value) == (PodKey::ZoneSpread, "preferred") => message!("Preferred", "尽量"),
         None if value == "required" => message!("Required", "必须"),
         None if value == "both" => message!("Standard output and files", "标准输出和文件"),

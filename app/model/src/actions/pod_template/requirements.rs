@@ -1,6 +1,6 @@
 //! Applies pod template changes to a pod's scheduling requirements.
 
-use super::{AntiAffinity, NodeRule, PodChange, PodKey, Toleration, pairs};
+use super::{NodeRule, PodChange, PodKey, Toleration, pairs};
 use crate::kubernetes::{
     node::{NodeTerms, PodRequirements, Requirement},
     pod::ZONE,
@@ -23,7 +23,7 @@ impl PodRequirements {
                 PodKey::Tolerations => {
                     self.tolerations = text.lines().filter_map(Toleration::parse).collect()
                 }
-                PodKey::AntiAffinity => self.anti_affinity = AntiAffinity::from_key(text),
+                PodKey::AntiAffinity => self.anti_affinity = text.parse().ok(),
                 PodKey::NodeAffinity => self.affinity.push(to_terms(text)),
                 // A required constraint rules out the nodes without a zone.
                 PodKey::ZoneSpread if text == "required" => {

@@ -1,9 +1,10 @@
 //! The supported anti-affinity rules and their topology keys.
 
-use strum::{EnumIter, IntoEnumIterator};
+use strum::{EnumIter, EnumString, IntoEnumIterator, IntoStaticStr, VariantNames};
 
 /// How members are spread across nodes and zones.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr, VariantNames)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum AntiAffinity {
     Off,
     /// Different nodes and different zones, if there are enough.
@@ -24,15 +25,6 @@ const HOSTNAME: &str = "kubernetes.io/hostname";
 pub const ZONE: &str = "topology.kubernetes.io/zone";
 
 impl AntiAffinity {
-    /// Returns the key used in forms.
-    pub const fn key(self) -> &'static str {
-        ANTI_AFFINITIES[self as usize]
-    }
-
-    pub fn from_key(key: &str) -> Option<Self> {
-        Self::iter().find(|kind| kind.key() == key)
-    }
-
     /// Returns the topology keys of the required terms and of the preferred terms, highest weight
     /// first.
     pub const fn topologies(self) -> (&'static [&'static str], &'static [&'static str]) {
@@ -64,13 +56,3 @@ impl AntiAffinity {
         Self::iter().find(|kind| kind.topologies() == (required, preferred))
     }
 }
-
-/// The keys of [`AntiAffinity`], in variant order.
-pub(super) const ANTI_AFFINITIES: [&str; 6] = [
-    "off",
-    "preferred",
-    "preferred_hostname",
-    "preferred_zone",
-    "required_hostname",
-    "required_zone",
-];

@@ -1,9 +1,9 @@
 //! The editable pod template fields, with the key and value format of each.
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoStaticStr};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantNames};
 
-use super::anti_affinity::ANTI_AFFINITIES;
+use super::anti_affinity::AntiAffinity;
 
 /// A field of the pod template.
 #[derive(
@@ -120,7 +120,7 @@ impl PodKey {
             PodKey::HeapMb => PodValueFormat::Mebibytes,
             PodKey::NodeSelector | PodKey::Labels | PodKey::Annotations => PodValueFormat::Pairs,
             PodKey::Tolerations => PodValueFormat::Taints,
-            PodKey::AntiAffinity => PodValueFormat::OneOf(&ANTI_AFFINITIES),
+            PodKey::AntiAffinity => PodValueFormat::OneOf(AntiAffinity::VARIANTS),
             PodKey::LogLevel => PodValueFormat::OneOf(&LOG_LEVELS),
             PodKey::LogFormat => PodValueFormat::OneOf(&["text", "json"]),
             PodKey::JvmOptions => PodValueFormat::JvmOptions,

@@ -107,7 +107,7 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
     let snippet =
         Snippet::ALL.into_iter().find(|snippet| snippet.name == query.client).unwrap_or(first);
     let method = Authentication::iter()
-        .find(|method| method.key() == query.auth)
+        .find(|method| method.into_str() == query.auth)
         .unwrap_or(access.authentication);
     let choice = |label: &'static str, is_current: bool, query: ConnectQuery| {
         let href = routes::connect(name, &query).to_string();
@@ -128,7 +128,7 @@ fn example(name: &EnsembleName, access: &ClientAccess, query: &ConnectQuery) -> 
         choice(
             (text.method)(other),
             other == method,
-            ConnectQuery { auth: other.key().into(), ..query.clone() },
+            ConnectQuery { auth: other.into_str().into(), ..query.clone() },
         )
     });
     let code = snippet.code(access, method);

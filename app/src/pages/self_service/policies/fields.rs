@@ -47,6 +47,7 @@ pub fn policy_form(
         vec![line(PolicyField::Team), scope_field(state), line(PolicyField::Contact)],
     );
     let backup_modes: Vec<&str> = BackupMode::iter().map(Into::into).collect();
+    let reason_rules: Vec<&str> = ReasonRule::iter().map(Into::into).collect();
     let sections = vec![
         section(
             "presets",
@@ -64,7 +65,7 @@ pub fn policy_form(
             title_only(text.data),
             vec![
                 choice_field(state, PolicyField::Backups, &backup_modes),
-                choice_field(state, PolicyField::ZnodeReasons, &ReasonRule::ALL.map(<&str>::from)),
+                choice_field(state, PolicyField::ZnodeReasons, &reason_rules),
             ],
         ),
         section(

@@ -55,8 +55,7 @@ fn list_or_removal(source: PodTemplateSource, list: Vec<Value>) -> Value {
 }
 
 pub(crate) fn anti_affinity(source: PodTemplateSource, selector: &Value, after: &str) -> Value {
-    let (required, preferred) =
-        AntiAffinity::from_key(after).map(AntiAffinity::topologies).unwrap_or_default();
+    let (required, preferred) = after.parse().map(AntiAffinity::topologies).unwrap_or_default();
     let required = required.iter().map(|topology| term(topology, selector)).collect();
     let weighted = preferred.iter().map(|topology| term(topology, selector)).zip(WEIGHTS);
     let preferred =

@@ -241,7 +241,7 @@ fn anti_affinity(object: &PodObject, affinity: &Value) -> Option<String> {
     } else {
         None
     };
-    Some(kind.map_or(OTHER, AntiAffinity::key).to_owned())
+    Some(kind.map_or(OTHER, <&str>::from).to_owned())
 }
 
 fn topologies<'a>(terms: &[&'a Value]) -> Vec<&'a str> {
