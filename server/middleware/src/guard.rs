@@ -53,7 +53,7 @@ pub fn ask_for_new_password(request: &Request) -> Response {
     if is_api_path(request.uri().path()) {
         return problem(&AppError::SignedOut);
     }
-    let page = request.uri().path_and_query().filter(|_| request.method() == Method::GET);
+    let page = if request.method() == Method::GET { request.uri().path_and_query() } else { None };
     let name = request.extensions().get::<RequestContext>().map_or("", |cx| &cx.actor);
     Redirect::to(
         &menagerie_routes::choose_password(name, page.map_or("/", |page| page.as_str()))

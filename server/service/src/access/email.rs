@@ -69,7 +69,7 @@ impl AccessService {
 
     fn describe_email(&self, email: AccountEmail) -> EmailSettings {
         let mail = self.config.mail.as_ref();
-        let address = email.address().filter(|_| email.is_wanted);
+        let address = if email.is_wanted { email.address() } else { None };
         EmailSettings {
             recipient: mail
                 .zip(address)

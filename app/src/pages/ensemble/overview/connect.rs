@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
-use menagerie_model::{EnsembleName, IntoEnumIterator, addresses::BY_ADDRESS};
+use menagerie_model::{EnsembleKind, EnsembleName, IntoEnumIterator};
 use menagerie_routes as routes;
 use menagerie_view::ensemble::{
     connect::{Authentication, ClientAccess, ConnectQuery, Snippet},
@@ -25,7 +25,7 @@ const SCROLL_DELAY: Duration = Duration::from_millis(50);
 #[component]
 pub fn Connect(state: PageState) -> impl IntoView {
     let name = state.with_untracked(|page| page.status.name.clone());
-    let cluster = name.cluster.clone();
+    let ensemble = name.clone();
     let query = use_query::<ConnectQuery>();
     // Memoised, so that updates of the counters disturb neither a selection nor the focus.
     let access = memo(move || state.with(|page| page.client_access.clone()));
@@ -37,7 +37,7 @@ pub fn Connect(state: PageState) -> impl IntoView {
             set_timeout(scroll_to_panel, SCROLL_DELAY);
         }
     });
-    let left = reactive(move || addresses(&access(), command(), &cluster));
+    let left = reactive(move || addresses(&access(), command(), &ensemble));
     let right = reactive(move || example(&name, &access(), &query.get()));
     view! {
         <Panel id="connect" title=messages().connect.title>
@@ -66,13 +66,16 @@ fn port_forward(page: &EnsemblePage) -> Option<String> {
     ))
 }
 
-fn addresses(access: &ClientAccess, command: Option<String>, cluster: &str) -> AnyView {
+fn addresses(access: &ClientAccess, command: Option<String>, name: &EnsembleName) -> AnyView {
     let text = &messages().connect;
     let recommended = access.connect_string();
-    let is_by_address = cluster == BY_ADDRESS;
+    let is_by_address = match name.kind() {
+        EnsembleKind::ByAddress => true,
+        EnsembleKind::Kubernetes | EnsembleKind::Tenant => false,
+    };
     let hint = match recommended {
         Some(_) if is_by_address => String::new(),
-        Some(_) => (text.inside)(cluster),
+        Some(_) => (text.inside)(&name.cluster),
         None => text.no_address.to_owned(),
     };
     let address = copyable(text.connect_string, recommended.map(str::to_owned), hint);
