@@ -41,7 +41,7 @@ use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
 use self::account::Accounts;
-use crate::{audit::AuditService, lookup::Lookup};
+use crate::{audit::AuditService, boxed, lookup::Lookup};
 
 /// Manages accounts, roles, tokens and credentials.
 #[derive(TypedBuilder)]
@@ -69,6 +69,7 @@ impl AccessService {
     /// one of its active tokens.
     ///
     /// Two accounts count as two people only if these sets are disjoint.
+    #[boxed]
     pub async fn controllers(&self, account: Uuid) -> Result<Vec<Uuid>> {
         let others = self.store.controllers(account, self.clock.now()).await?;
         Ok(std::iter::once(account).chain(others.into_iter().map(|(id, _)| id)).collect())
@@ -78,6 +79,7 @@ impl AccessService {
     /// the token that it used.
     ///
     /// Returns `None` if the account is disabled, or the token is revoked or has expired.
+    #[boxed]
     pub async fn context_for(
         &self,
         account: Uuid,

@@ -39,7 +39,7 @@ use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
 use self::tree::TreeProof;
-use crate::{access::AccessService, input::invalid, sessions::SessionService};
+use crate::{access::AccessService, boxed, input::invalid, sessions::SessionService};
 
 pub use self::hosts::resolve;
 
@@ -71,6 +71,7 @@ struct AddressPlan {
 }
 
 impl AddressService {
+    #[boxed]
     pub async fn get_addresses(&self, cx: &RequestContext) -> Result<AddressesPage> {
         authorize(cx)?;
         let (stored, allowed) =
@@ -86,6 +87,7 @@ impl AddressService {
     }
 
     /// Returns what [`Self::save_address`] would store.
+    #[boxed]
     pub async fn plan_address(
         &self,
         cx: &RequestContext,
@@ -97,6 +99,7 @@ impl AddressService {
 
     /// Adds an ensemble, or changes its address if `form.edit` allows that. Its servers needn't
     /// respond.
+    #[boxed]
     pub async fn save_address(
         &self,
         cx: &RequestContext,
@@ -126,6 +129,7 @@ impl AddressService {
     }
 
     /// Forgets an ensemble. Its servers aren't touched, and its backups and history stay.
+    #[boxed]
     pub async fn remove_address(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
         authorize(cx)?;
         let stored = self
@@ -150,6 +154,7 @@ impl AddressService {
 
     /// Returns each ensemble that this replica should follow, with the addresses that it may use
     /// for it.
+    #[boxed]
     pub async fn addresses_to_follow(&self) -> Result<Vec<(StoredAddress, Arc<AllowList>)>> {
         let mut stored = self.store.ensemble_addresses().await?;
         stored.retain(|stored| !self.is_local(&stored.address.name));
@@ -169,6 +174,7 @@ impl AddressService {
     }
 
     /// Completes when this replica has changed an address or the allowed list.
+    #[boxed]
     pub async fn changed(&self) {
         self.changed.notified().await;
     }

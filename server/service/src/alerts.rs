@@ -22,7 +22,7 @@ use tokio::sync::watch;
 use typed_builder::TypedBuilder;
 
 use self::receiver::ReceiverCache;
-use crate::{access::AccessService, lookup::Lookup};
+use crate::{access::AccessService, boxed, lookup::Lookup};
 
 pub(crate) use self::change::{not_found, parse_configurable_scope};
 
@@ -75,6 +75,7 @@ impl AlertService {
 
     /// Reloads the cache and returns the alerts. This replica's changes apply immediately, another
     /// replica's at the next periodic refresh.
+    #[boxed]
     pub async fn refresh_alerts(&self) -> Result<Arc<Vec<Alert>>> {
         let times = self.store.alert_setting_times().await?;
         let is_stale = |scope: &Scope, id: &String| {
@@ -122,6 +123,7 @@ impl AlertService {
     }
 
     /// Lists the most recently resolved alerts.
+    #[boxed]
     pub async fn list_resolved_alerts(
         &self,
         cx: &RequestContext,

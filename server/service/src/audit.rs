@@ -16,6 +16,8 @@ use tokio::{sync::Semaphore, time::timeout};
 use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
+use crate::boxed;
+
 pub use menagerie_store::invalid_audit_field;
 
 /// The number of events that an export reads per query.
@@ -48,6 +50,7 @@ pub struct AuditService {
 impl AuditService {
     /// Lists one page of the events that the caller may read. Events without an ensemble need
     /// permission on the whole fleet.
+    #[boxed]
     pub async fn list_audit(&self, cx: &RequestContext, query: &AuditQuery) -> Result<AuditPage> {
         let scopes = cx.authorize_somewhere(Verb::AuditRead)?;
         let chain =
@@ -61,6 +64,7 @@ impl AuditService {
 
     /// Returns the next batch of an export, and the event number below which to continue. Each
     /// batch is authorised again.
+    #[boxed]
     pub async fn export_audit(
         &self,
         cx: &RequestContext,
@@ -72,6 +76,7 @@ impl AuditService {
 
     /// Verifies the whole chain. Only one verification runs at a time, because it reads every
     /// record.
+    #[boxed]
     pub async fn verify_audit(&self, cx: &RequestContext) -> Result<ChainStatus> {
         static VERIFY_LOCK: Semaphore = Semaphore::const_new(1);
         cx.authorize_within(Verb::AuditRead, &Scope::Everything)?;

@@ -57,6 +57,7 @@ use typed_builder::TypedBuilder;
 use crate::{
     admission::AdmissionService,
     audit::AuditService,
+    boxed,
     clients::ClientService,
     lookup::{Lookup, ownership::may_see_deleted},
     self_service::PolicyService,
@@ -129,6 +130,7 @@ struct LatestBackups {
 
 impl BackupService {
     /// Reloads the cache of latest backups and schedules.
+    #[boxed]
     pub async fn refresh_backups(&self) -> Result<()> {
         self.refresh_modes().await?;
         self.refresh_schedules().await?;
@@ -241,6 +243,7 @@ impl BackupService {
 
     /// Lists an ensemble's backups, newest first. Cluster administrators also get those of deleted
     /// ensembles with the same name.
+    #[boxed]
     pub async fn list_backups(
         &self,
         cx: &RequestContext,
@@ -327,6 +330,7 @@ impl BackupService {
     }
 
     /// Starts each kind of backup that the ensemble gets.
+    #[boxed]
     pub async fn back_up_now(&self, cx: &RequestContext, name: &EnsembleName) -> Result<()> {
         let kinds = self.coverage(name).kinds();
         if kinds.exact {
@@ -340,6 +344,7 @@ impl BackupService {
 
     /// Opens the file of the backup taken at `at`, or of the newest backup if `at` is empty. It is
     /// decrypted, because callers lack the key.
+    #[boxed]
     pub async fn download_backup(
         &self,
         cx: &RequestContext,

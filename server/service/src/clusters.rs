@@ -36,6 +36,7 @@ use typed_builder::TypedBuilder;
 
 use crate::{
     access::AccessService,
+    boxed,
     input::{invalid, time::bad_parameter},
 };
 
@@ -54,6 +55,7 @@ pub struct ConnectionService {
 
 impl ConnectionService {
     /// Lists the clusters of the configuration file, then the added ones.
+    #[boxed]
     pub async fn get_cluster_connections(&self, cx: &RequestContext) -> Result<ConnectionsPage> {
         authorize(cx)?;
         let stored = self.store.cluster_connections().await?;
@@ -83,6 +85,7 @@ impl ConnectionService {
     }
 
     /// Like [`Self::save_cluster`], but refuses a name that is taken.
+    #[boxed]
     pub async fn add_cluster(
         &self,
         cx: &RequestContext,
@@ -98,6 +101,7 @@ impl ConnectionService {
 
     /// Checks access to a cluster, then adds or changes it. An empty token keeps the stored one.
     /// Unchanged input is only checked.
+    #[boxed]
     pub async fn save_cluster(
         &self,
         cx: &RequestContext,
@@ -110,6 +114,7 @@ impl ConnectionService {
     }
 
     /// Stops watching a cluster and deletes its token. Changes nothing in the cluster.
+    #[boxed]
     pub async fn remove_cluster(&self, cx: &RequestContext, name: &str) -> Result<()> {
         authorize(cx)?;
         let before = match self.find_connection(name).await? {
@@ -133,6 +138,7 @@ impl ConnectionService {
     }
 
     /// Returns the added clusters that this replica should watch.
+    #[boxed]
     pub async fn clusters_to_watch(&self) -> Result<Vec<StoredConnection>> {
         let mut stored = self.store.cluster_connections().await?;
         stored.retain(|stored| !self.is_configured_cluster(&stored.connection.name));

@@ -32,7 +32,7 @@ use typed_builder::TypedBuilder;
 
 use crate::{
     access::AccessService, actions::ActionService, alerts::AlertService, backups::BackupService,
-    clients::ClientService, fleet::FleetService, lookup::Lookup, objects::hideable_sets,
+    boxed, clients::ClientService, fleet::FleetService, lookup::Lookup, objects::hideable_sets,
     opensaola::OpenSaolaService, operations::OperationService, rehearsals::RehearsalService,
     requests::RequestService, timeline::TimelineService,
 };
@@ -64,6 +64,7 @@ pub struct EnsembleService {
 
 impl EnsembleService {
     /// Loads an ensemble with its actions. Omits the operations if Postgres is unavailable.
+    #[boxed]
     pub async fn get_ensemble_summary(
         &self,
         cx: &RequestContext,
@@ -107,6 +108,7 @@ impl EnsembleService {
     }
 
     /// Loads an ensemble's page.
+    #[boxed]
     pub async fn get_ensemble(
         &self,
         cx: &RequestContext,
@@ -169,6 +171,7 @@ impl EnsembleService {
     }
 
     /// Like [`Self::get_operation`], with what the ensemble's header and tabs show.
+    #[boxed]
     pub async fn get_operation_in_frame(
         &self,
         cx: &RequestContext,

@@ -18,6 +18,8 @@ use menagerie_view::requests::page::Submitted;
 use tokio::time::{Instant, sleep};
 use typed_builder::TypedBuilder;
 
+use crate::boxed;
+
 pub use menagerie_store::StoredResponse;
 
 /// The longest that a duplicate waits for the first request.
@@ -82,6 +84,7 @@ impl IdempotencyService {
     }
 
     /// Stores the response for replay to duplicates.
+    #[boxed]
     pub async fn save_idempotent_response(
         &self,
         cx: &RequestContext,
@@ -92,6 +95,7 @@ impl IdempotencyService {
     }
 
     /// Releases a key after a failure that a retry might overcome.
+    #[boxed]
     pub async fn release_idempotency_key(&self, cx: &RequestContext, key: &str) -> Result<()> {
         Ok(self.store.release_idempotency_key(cx.account(), key).await?)
     }

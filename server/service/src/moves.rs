@@ -50,6 +50,7 @@ use crate::{
     admission::{AdmissionService, direct::Handling},
     audit::audited::Change,
     backups::BackupService,
+    boxed,
     clients::ClientService,
     input::validate_reason,
     lookup::Lookup,
@@ -80,6 +81,7 @@ pub struct MoveService {
 
 impl MoveService {
     /// Begins a move, or files a request if the target's policies ask for one.
+    #[boxed]
     pub async fn begin_move(
         &self,
         cx: &RequestContext,

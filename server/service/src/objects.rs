@@ -25,7 +25,7 @@ use menagerie_view::fleet::{
 use typed_builder::TypedBuilder;
 
 use crate::{
-    admission::AdmissionService, audit::AuditService, backups::BackupService, lookup::Lookup,
+    admission::AdmissionService, audit::AuditService, backups::BackupService, boxed, lookup::Lookup,
 };
 
 /// The numbers of members that an ensemble had when it was deleted.
@@ -68,6 +68,7 @@ pub struct ObjectService {
 
 impl ObjectService {
     /// Adds the backups of deleted ensembles to [`Self::list_objects`], unless Postgres fails.
+    #[boxed]
     pub async fn get_objects_page(&self, cx: &RequestContext) -> ObjectsPage {
         let store = self.backups.store_overview(cx).await.unwrap_or_else(|error| {
             tracing::warn!(
@@ -82,6 +83,7 @@ impl ObjectService {
 
     /// Lists the retained volumes of deleted ensembles and the hidden StatefulSets, within the
     /// caller's scopes.
+    #[boxed]
     pub async fn list_objects(&self, cx: &RequestContext) -> ObjectsPage {
         let rights = cx.rights();
         let retained = self

@@ -38,7 +38,9 @@ use menagerie_model::{
 use menagerie_view::opensaola::PackagesPage;
 use typed_builder::TypedBuilder;
 
-use crate::{admission::AdmissionService, audit::AuditService, input::invalid, lookup::Lookup};
+use crate::{
+    admission::AdmissionService, audit::AuditService, boxed, input::invalid, lookup::Lookup,
+};
 
 pub use action::{Confirmation, PackageRequest};
 pub use archive::MAX_UPLOAD_BYTES;
@@ -118,6 +120,7 @@ impl OpenSaolaService {
 
     /// Like [`Self::list_packages`], but also reads from Kubernetes which operators are only
     /// waiting for a lock.
+    #[boxed]
     pub async fn list_packages_with_locks(&self, cx: &RequestContext) -> PackagesPage {
         let mut page = self.list_packages(cx);
         for listed in &mut page.clusters {

@@ -36,6 +36,7 @@ use crate::{
     actions::{ActionService, create::requested_name},
     admission::AdmissionService,
     backups::BackupService,
+    boxed,
     input::invalid,
     lookup::Lookup,
     self_service::PolicyService,
@@ -87,12 +88,13 @@ impl OperationService {
     }
 
     /// Like [`Self::request`], but a form also passes the name that the user has typed.
-    pub async fn confirm(
-        &self,
+    #[boxed]
+    pub async fn confirm<'a>(
+        &'a self,
         cx: &RequestContext,
         name: &EnsembleName,
         input: ActionInput,
-        confirmation: Confirmation<'_>,
+        confirmation: Confirmation<'a>,
     ) -> Result<Submitted<OperationId>> {
         let Confirmation { reason, fingerprint, typed_name } = confirmation;
         let action = input.action();
@@ -132,6 +134,7 @@ impl OperationService {
     }
 
     /// Requests the creation of the ensemble that was reviewed with this fingerprint.
+    #[boxed]
     pub async fn request_create(
         &self,
         cx: &RequestContext,
@@ -150,6 +153,7 @@ impl OperationService {
 
     /// Requests that an open operation pause, continue or abort. This takes effect between two
     /// steps.
+    #[boxed]
     pub async fn control_operation(
         &self,
         cx: &RequestContext,
@@ -183,6 +187,7 @@ impl OperationService {
     }
 
     /// Returns an operation with its ensemble's current status.
+    #[boxed]
     pub async fn get_operation(
         &self,
         cx: &RequestContext,
@@ -201,6 +206,7 @@ impl OperationService {
     }
 
     /// Lists the operations with an ID lower than `below`, newest first.
+    #[boxed]
     pub async fn operations_before(
         &self,
         cx: &RequestContext,
@@ -215,6 +221,7 @@ impl OperationService {
     }
 
     /// Lists one page of operations.
+    #[boxed]
     pub async fn list_operations(
         &self,
         cx: &RequestContext,

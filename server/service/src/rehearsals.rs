@@ -46,6 +46,7 @@ use crate::{
     admission::AdmissionService,
     audit::AuditService,
     backups::{BackupService, blocked},
+    boxed,
     input::invalid,
     lookup::Lookup,
     operations::OperationService,
@@ -75,6 +76,7 @@ pub struct RehearsalService {
 impl RehearsalService {
     /// Returns an ensemble's last rehearsals and its schedule. Reasons are left out for those who
     /// can't view the temporary ensemble.
+    #[boxed]
     pub async fn get_rehearsals(
         &self,
         cx: &RequestContext,
@@ -99,6 +101,7 @@ impl RehearsalService {
     }
 
     /// Begins a rehearsal in `namespace`, or in the ensemble's own if that is empty.
+    #[boxed]
     pub async fn rehearse(
         &self,
         cx: &RequestContext,
@@ -120,6 +123,7 @@ impl RehearsalService {
 
     /// Sets the schedule, or removes it if the form has no interval. The next rehearsal is due one
     /// interval after the last proven one.
+    #[boxed]
     pub async fn save_rehearsal_schedule(
         &self,
         cx: &RequestContext,
@@ -151,6 +155,7 @@ impl RehearsalService {
     }
 
     /// Begins one scheduled rehearsal, if any is due.
+    #[boxed]
     pub async fn begin_due_rehearsal(&self) -> Result<()> {
         let scheduled = self.backups.scheduled_rehearsals();
         if scheduled.is_empty() {

@@ -48,6 +48,7 @@ use crate::{
     actions::ActionService,
     admission::AdmissionService,
     backups::BackupService,
+    boxed,
     input::time::bad_parameter,
     lookup::Lookup,
     moves::MoveService,
@@ -92,6 +93,7 @@ pub struct RequestService {
 
 impl RequestService {
     /// Loads the page that lists requests.
+    #[boxed]
     pub async fn list_requests(
         &self,
         cx: &RequestContext,
@@ -112,6 +114,7 @@ impl RequestService {
 
     /// Lists up to `limit` requests, newest first. Without a view, lists all that the caller may
     /// see.
+    #[boxed]
     pub async fn query_requests(
         &self,
         cx: &RequestContext,
@@ -122,6 +125,7 @@ impl RequestService {
     }
 
     /// Counts the requests that wait for the caller's decision.
+    #[boxed]
     pub async fn inbox_count(&self, cx: &RequestContext) -> Result<u32> {
         let filter = view_filter(cx, RequestView::Inbox, &Scope::Everything);
         if filter.audiences.is_empty() {
@@ -131,11 +135,13 @@ impl RequestService {
     }
 
     /// Returns a request without planning its change.
+    #[boxed]
     pub async fn find_request(&self, cx: &RequestContext, id: &RequestId) -> Result<ChangeRequest> {
         Ok(self.visible_request(cx, id).await?.request)
     }
 
     /// Returns a request with a fresh plan, and what the caller can do with it.
+    #[boxed]
     pub async fn get_request(&self, cx: &RequestContext, id: &RequestId) -> Result<RequestPage> {
         let stored = self.visible_request(cx, id).await?;
         let mut abilities = self.request_caller(cx, &stored).await?.abilities(&stored.request);

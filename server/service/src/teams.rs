@@ -24,7 +24,7 @@ use menagerie_view::{
 };
 use typed_builder::TypedBuilder;
 
-use crate::{alerts::AlertService, requests::RequestService, self_service::PolicyService};
+use crate::{alerts::AlertService, boxed, requests::RequestService, self_service::PolicyService};
 
 /// How many policies are read at a time.
 const BATCH_SIZE: u32 = 500;
@@ -40,6 +40,7 @@ pub struct TeamService {
 
 impl TeamService {
     /// Lists the teams whose name or scope contains `search`, sorted by scope.
+    #[boxed]
     pub async fn list_teams(&self, cx: &RequestContext, search: &str) -> Result<Vec<Team>> {
         let rights = cx.rights();
         let search = search.trim().to_lowercase();
@@ -62,6 +63,7 @@ impl TeamService {
     }
 
     /// Loads one page of the use by team.
+    #[boxed]
     pub async fn get_teams(&self, cx: &RequestContext, query: &TeamsQuery) -> Result<TeamsPage> {
         // A policy is set from a wider scope, and nothing lies within a single ensemble.
         let can_onboard = cx
@@ -77,6 +79,7 @@ impl TeamService {
 
     /// Loads a team's home page. Returns `None` both if there is no such team and if the caller
     /// can't see it.
+    #[boxed]
     pub async fn get_team(
         &self,
         cx: &RequestContext,
@@ -109,6 +112,7 @@ impl TeamService {
     }
 
     /// Lists what each visible ensemble of a scope counts against ceilings, sorted by name.
+    #[boxed]
     pub async fn list_ensemble_usage(
         &self,
         cx: &RequestContext,

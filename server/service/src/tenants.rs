@@ -47,6 +47,7 @@ use crate::{
     admission::AdmissionService,
     audit::AuditService,
     backups::BackupService,
+    boxed,
     clients::ClientService,
     lookup::{Lookup, require_tenant},
     self_service::PolicyService,
@@ -94,6 +95,7 @@ impl TenantService {
     }
 
     /// Loads a tenant's settings, with the plan of the change that the form has.
+    #[boxed]
     pub async fn get_tenant_page(
         &self,
         cx: &RequestContext,
@@ -136,6 +138,7 @@ impl TenantService {
 
     /// Brings the fleet's tenants up to date, and returns those with a change to claim. Without
     /// Postgres, only their health changes.
+    #[boxed]
     pub async fn refresh_tenants(&self) -> Result<Vec<Uid>> {
         let mut shown = self.shown.lock().await;
         let clusters: HashSet<String> = self.state.listed_clusters().into_iter().collect();
@@ -165,6 +168,7 @@ impl TenantService {
     }
 
     /// Completes when this replica has recorded or ended a change.
+    #[boxed]
     pub async fn changed(&self) {
         self.changed.notified().await;
     }

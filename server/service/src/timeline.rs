@@ -32,7 +32,7 @@ use self::{
     markers::{marked_entries, operations_in},
     time_window::{page_window, resolve_window, starting_at},
 };
-use crate::{input::time::parse_time, lookup::Lookup};
+use crate::{boxed, input::time::parse_time, lookup::Lookup};
 
 /// Entries per page; the console counts an incident as one. Markers, incidents and causes are
 /// sought in up to `MAX_SEARCHED_ENTRIES`.
@@ -63,6 +63,7 @@ struct History {
 }
 
 impl TimelineService {
+    #[boxed]
     pub async fn get_timeline_page(
         &self,
         cx: &RequestContext,
@@ -152,6 +153,7 @@ impl TimelineService {
     }
 
     /// Lists events, newest first.
+    #[boxed]
     pub async fn list_timeline(
         &self,
         cx: &RequestContext,

@@ -63,7 +63,7 @@ use menagerie_zookeeper::{
 use typed_builder::TypedBuilder;
 
 use crate::{
-    access::AccessService, admission::AdmissionService, audit::AuditService,
+    access::AccessService, admission::AdmissionService, audit::AuditService, boxed,
     clients::ClientService, lookup::Lookup, self_service::PolicyService, sessions::SessionService,
 };
 
@@ -112,6 +112,7 @@ pub struct ZnodeService {
 
 impl ZnodeService {
     /// Reads a znode, and the tree expanded along its path.
+    #[boxed]
     pub async fn get_znode(
         &self,
         cx: &RequestContext,
@@ -149,6 +150,7 @@ impl ZnodeService {
     }
 
     /// Returns a znode's raw bytes and version.
+    #[boxed]
     pub async fn znode_data(
         &self,
         cx: &RequestContext,

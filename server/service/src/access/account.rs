@@ -33,6 +33,7 @@ use tracing::warn;
 use uuid::Uuid;
 
 use self::{activity::ActivityBuffer, password::Passwords};
+use crate::boxed;
 
 pub use crate::audit::Visitor;
 
@@ -115,6 +116,7 @@ impl Accounts {
     ///
     /// Every attempt is counted before the password is checked, refusals are audited, and an
     /// unknown name takes as long as a wrong password.
+    #[boxed]
     pub async fn sign_in(
         &self,
         visitor: &Visitor,
@@ -168,11 +170,13 @@ impl Accounts {
         Ok(if is_match { account } else { None })
     }
 
+    #[boxed]
     pub async fn hash_password(&self, password: SecretString) -> Result<String> {
         self.passwords.hash(password).await
     }
 
     /// Returns whether this is the caller's password. Attempts are rate-limited like sign-ins.
+    #[boxed]
     pub async fn verify_password(
         &self,
         cx: &RequestContext,
@@ -198,6 +202,7 @@ impl Accounts {
 
     /// Audits a sign-out. A failure is only logged, because a database outage must not keep a user
     /// signed in.
+    #[boxed]
     pub async fn sign_out(&self, cx: &RequestContext) {
         let now = self.clock.now();
         let intent = AuditIntent::new(cx, AuditAction::SignOut, now);
@@ -222,6 +227,7 @@ impl Accounts {
     /// Removes expired data: sessions, responses stored for idempotency keys, failed sign-in
     /// counts, old OpenSaola actions, records of long-deleted ensembles, and the undo data of old
     /// znode changes.
+    #[boxed]
     pub async fn sweep(&self) -> Result<()> {
         self.sessions.sweep().await?;
         self.store.sweep_idempotency_keys(self.clock.now()).await?;

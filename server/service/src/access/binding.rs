@@ -15,9 +15,11 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{AccessService, validate};
+use crate::boxed;
 
 impl AccessService {
     /// Binds a role to an account permanently.
+    #[boxed]
     pub async fn bind_role(
         &self,
         cx: &RequestContext,
@@ -30,6 +32,7 @@ impl AccessService {
     }
 
     /// Binds a role to an account. It expires if the form has a duration.
+    #[boxed]
     pub async fn add_binding(
         &self,
         cx: &RequestContext,
@@ -67,6 +70,7 @@ impl AccessService {
     }
 
     /// Deletes and audits expired bindings. They grant nothing even before this runs.
+    #[boxed]
     pub async fn sweep_expired_bindings(&self) -> Result<()> {
         Ok(self
             .store
@@ -75,6 +79,7 @@ impl AccessService {
     }
 
     /// Removes a binding and returns the account that had it.
+    #[boxed]
     pub async fn unbind_role(&self, cx: &RequestContext, id: &BindingId) -> Result<AccountId> {
         cx.authorize_somewhere(Verb::Admin)?;
         let id = validate::id(&id.0, AppError::NoSuchGrant)?;

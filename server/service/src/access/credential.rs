@@ -32,7 +32,7 @@ use tokio::sync::watch;
 use uuid::Uuid;
 
 use super::{AccessService, validate};
-use crate::input::invalid;
+use crate::{boxed, input::invalid};
 
 /// The secret part of a credential form. Only one of the fields is used.
 #[derive(Debug, Default, Deserialize)]
@@ -82,6 +82,7 @@ impl Credentials {
 impl AccessService {
     /// Reloads the credentials. This replica's changes apply immediately, another replica's at the
     /// next periodic refresh.
+    #[boxed]
     pub async fn refresh_credentials(&self) -> Result<()> {
         self.credentials.cached.send_replace(Arc::new(self.store.credentials().await?));
         Ok(())
@@ -160,6 +161,7 @@ impl AccessService {
     }
 
     /// Lets a credential be used for an ensemble that appeared after it was added.
+    #[boxed]
     pub async fn confirm_credential(
         &self,
         cx: &RequestContext,
@@ -199,6 +201,7 @@ impl AccessService {
 
     /// Stores a credential for the ensembles that are in its scope now. Replaces one with the same
     /// scheme, name and scope.
+    #[boxed]
     pub async fn add_credential(
         &self,
         cx: &RequestContext,
@@ -226,6 +229,7 @@ impl AccessService {
     }
 
     /// Removes a credential. Sessions that used it are not reused.
+    #[boxed]
     pub async fn remove_credential(&self, cx: &RequestContext, id: &CredentialId) -> Result<()> {
         let credential = self.find_credential(cx, id)?;
         let intent = AuditIntent::new(cx, AuditAction::RemoveCredential, self.clock.now())

@@ -16,14 +16,16 @@ use menagerie_view::access::email::{EmailForm, EmailSettings};
 use serde_json::{Value, json};
 
 use super::{AccessService, validate::not_offered};
-use crate::input::invalid;
+use crate::{boxed, input::invalid};
 
 impl AccessService {
+    #[boxed]
     pub async fn get_own_email(&self, cx: &RequestContext) -> Result<EmailSettings> {
         Ok(self.describe_email(self.own_email(cx).await?))
     }
 
     /// Saves the caller's settings. An empty address returns to the one from the sign-in.
+    #[boxed]
     pub async fn save_own_email(
         &self,
         cx: &RequestContext,

@@ -16,10 +16,12 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::{AccessService, validate};
+use crate::boxed;
 
 impl AccessService {
     /// Loads the OIDC page: the provider's status, the group rules and the users who signed in
     /// through it.
+    #[boxed]
     pub async fn get_oidc(&self, cx: &RequestContext, query: &OidcQuery) -> Result<OidcPage> {
         cx.authorize_somewhere(Verb::Admin)?;
         let can_manage = cx.rights().may_everywhere(Verb::Admin);
@@ -42,6 +44,7 @@ impl AccessService {
     }
 
     /// Lists the rules within the scopes that the caller administers.
+    #[boxed]
     pub async fn list_group_rules(&self, cx: &RequestContext) -> Result<Vec<GroupRule>> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
@@ -55,6 +58,7 @@ impl AccessService {
     }
 
     /// Adds a rule. It grants nothing until it is enabled.
+    #[boxed]
     pub async fn add_group_rule(
         &self,
         cx: &RequestContext,
@@ -72,6 +76,7 @@ impl AccessService {
     }
 
     /// Enables or disables a rule. Writes and audits nothing if the rule is already in that state.
+    #[boxed]
     pub async fn set_group_rule_enabled(
         &self,
         cx: &RequestContext,
@@ -92,6 +97,7 @@ impl AccessService {
         self.change_access(cx, action, &change, Some(before), Some(after)).await
     }
 
+    #[boxed]
     pub async fn remove_group_rule(&self, cx: &RequestContext, id: &GroupRuleId) -> Result<()> {
         let (id, rule) = self.find_group_rule(cx, id).await?;
         self.change_access(

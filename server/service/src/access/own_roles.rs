@@ -5,9 +5,11 @@ use menagerie_model::access::Verb;
 use menagerie_view::access::temporary::RolesPage;
 
 use super::AccessService;
+use crate::boxed;
 
 impl AccessService {
     /// Lists the caller's bindings, and who else can act as the caller.
+    #[boxed]
     pub async fn list_own_roles(&self, cx: &RequestContext) -> Result<RolesPage> {
         let now = self.clock.now();
         let rows = self

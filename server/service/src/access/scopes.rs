@@ -13,7 +13,7 @@ use menagerie_model::{
 use menagerie_view::fleet::search::NameKind;
 
 use super::AccessService;
-use crate::input::invalid;
+use crate::{boxed, input::invalid};
 
 /// The length of the browser's autocomplete list. Scopes that are not in it can still be entered.
 const MAX_SUGGESTIONS: usize = 5_000;
@@ -21,6 +21,7 @@ const MAX_SUGGESTIONS: usize = 5_000;
 impl AccessService {
     /// Lists the names that the caller may see. Accounts are listed only for administrators, and
     /// only while Postgres responds.
+    #[boxed]
     pub async fn list_names(&self, cx: &RequestContext, kind: NameKind) -> Vec<String> {
         let rights = cx.rights();
         match kind {

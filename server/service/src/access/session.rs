@@ -16,9 +16,11 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{AccessService, validate};
+use crate::boxed;
 
 impl AccessService {
     /// Lists the caller's web sessions.
+    #[boxed]
     pub async fn list_sessions(&self, cx: &RequestContext) -> Result<SessionsPage> {
         Ok(SessionsPage {
             rows: self.load_sessions(cx, cx.account()).await?,
@@ -34,6 +36,7 @@ impl AccessService {
     }
 
     /// Lists an account's web sessions, for its owner or a global administrator.
+    #[boxed]
     pub async fn list_account_sessions(
         &self,
         cx: &RequestContext,
@@ -46,6 +49,7 @@ impl AccessService {
     }
 
     /// Ends a web session, for its owner or a global administrator.
+    #[boxed]
     pub async fn end_session(
         &self,
         cx: &RequestContext,

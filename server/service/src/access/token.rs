@@ -20,7 +20,7 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{AccessService, secret, validate};
-use crate::input::invalid;
+use crate::{boxed, input::invalid};
 
 const DAY_MS: i64 = 86_400_000;
 
@@ -29,6 +29,7 @@ impl AccessService {
     ///
     /// A token with narrower permissions sees only itself, so that a leaked one doesn't reveal its
     /// owner's other tokens.
+    #[boxed]
     pub async fn list_tokens(&self, cx: &RequestContext) -> Result<TokensPage> {
         let rights = cx.rights();
         let now = self.clock.now();
@@ -51,6 +52,7 @@ impl AccessService {
     /// Creates a token and returns its secret, which cannot be retrieved again.
     ///
     /// A token cannot create tokens, because a leaked one could then outlive its expiry.
+    #[boxed]
     pub async fn create_token(
         &self,
         cx: &RequestContext,
@@ -108,6 +110,7 @@ impl AccessService {
 
     /// Revokes a token, for its owner or a global administrator. A token with narrower permissions
     /// can revoke only itself.
+    #[boxed]
     pub async fn revoke_token(&self, cx: &RequestContext, id: &TokenId) -> Result<()> {
         let id = validate::id(&id.0, AppError::NoSuchGrant)?;
         let not_found = || Error::new(AppError::NoSuchGrant, "could not find a token");

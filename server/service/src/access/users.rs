@@ -19,10 +19,12 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{AccessService, secret, validate};
+use crate::boxed;
 
 impl AccessService {
     /// Lists one page of accounts. An administrator of a scope sees every name, but only the
     /// bindings within that scope.
+    #[boxed]
     pub async fn list_users(&self, cx: &RequestContext, query: &UsersQuery) -> Result<UsersPage> {
         cx.authorize_somewhere(Verb::Admin)?;
         let rights = cx.rights();
@@ -53,6 +55,7 @@ impl AccessService {
     }
 
     /// Returns an account with the bindings that are visible to the caller.
+    #[boxed]
     pub async fn get_user(&self, cx: &RequestContext, id: &AccountId) -> Result<AccountRow> {
         cx.authorize_somewhere(Verb::Admin)?;
         let id = validate::id(&id.0, AppError::NoAccount)?;
@@ -62,6 +65,7 @@ impl AccessService {
     }
 
     /// Adds an account. A user account gets a generated password, which is returned only once.
+    #[boxed]
     pub async fn add_account(
         &self,
         cx: &RequestContext,
@@ -100,6 +104,7 @@ impl AccessService {
 
     /// Generates a new password, which is returned only once. Ends all of the account's web
     /// sessions.
+    #[boxed]
     pub async fn reset_password(
         &self,
         cx: &RequestContext,
@@ -127,6 +132,7 @@ impl AccessService {
     /// try the new password straight away.
     ///
     /// Refuses API tokens, because a leaked token must not allow password guessing.
+    #[boxed]
     pub async fn change_password(
         &self,
         cx: &RequestContext,
@@ -158,6 +164,7 @@ impl AccessService {
 
     /// Disables or enables an account. Writes and audits nothing if the account is already in that
     /// state.
+    #[boxed]
     pub async fn set_disabled(
         &self,
         cx: &RequestContext,

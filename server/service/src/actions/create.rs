@@ -23,11 +23,12 @@ use menagerie_view::actions::{
 };
 
 use super::ActionService;
-use crate::objects::LastRoles;
+use crate::{boxed, objects::LastRoles};
 
 impl ActionService {
     /// Loads the form. With `review=yes`, adds its errors or, if it is valid, the plan. The first
     /// visit shows no errors.
+    #[boxed]
     pub async fn get_create(&self, cx: &RequestContext, form: CreateForm) -> Result<CreatePage> {
         let scopes = cx.authorize_somewhere(Verb::Create)?;
         let options = self.create_options_within(&scopes);
@@ -78,6 +79,7 @@ impl ActionService {
 
     /// Returns whether the caller should get the form instead of the one-click ensemble, whose
     /// namespace and size ignore roles and policies.
+    #[boxed]
     pub async fn needs_create_form(&self, cx: &RequestContext) -> bool {
         let Ok(form) = self.first_ensemble_form(cx) else { return false };
         let name = requested_name(&form);
@@ -94,6 +96,7 @@ impl ActionService {
     }
 
     /// Plans the creation from a complete form. Fails with the first validation error.
+    #[boxed]
     pub async fn plan_creation(&self, cx: &RequestContext, form: &CreateForm) -> Result<Plan> {
         cx.authorize(Verb::Create, &requested_name(form))?;
         check_not_reserved(&requested_name(form))?;

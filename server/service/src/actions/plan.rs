@@ -41,7 +41,7 @@ use tokio::time::timeout;
 
 use self::inputs::PlanInputs;
 use super::ActionService;
-use crate::{OpenOperations, lookup::require_pods};
+use crate::{OpenOperations, boxed, lookup::require_pods};
 
 pub(super) use dry_run::dry_run_guard;
 
@@ -49,6 +49,7 @@ const CACHE_SYNC_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl ActionService {
     /// Plans a change to an existing ensemble. For a creation, see [`ActionService::get_create`].
+    #[boxed]
     pub async fn plan(
         &self,
         cx: &RequestContext,
@@ -93,6 +94,7 @@ impl ActionService {
 
     /// Plans a restart of one member, or of all with the given method. Only the latter has other
     /// methods to list.
+    #[boxed]
     pub async fn get_restart(
         &self,
         cx: &RequestContext,

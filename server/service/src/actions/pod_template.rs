@@ -21,10 +21,12 @@ use menagerie_view::actions::{
 };
 
 use super::ActionService;
+use crate::boxed;
 
 impl ActionService {
     /// Reads the current pod template. The page is empty if Menagerie doesn't change it for this
     /// kind of ensemble.
+    #[boxed]
     pub async fn read_pod_template(
         &self,
         cx: &RequestContext,
@@ -36,6 +38,7 @@ impl ActionService {
 
     /// Loads the form. With `review=yes`, adds its errors or its plan. If the template cannot be
     /// changed, adds a blocked plan that says why.
+    #[boxed]
     pub async fn get_pod_template(
         &self,
         cx: &RequestContext,

@@ -23,11 +23,13 @@ use menagerie_view::actions::security::{SecurityOverview, SecurityPage, form::Se
 use serde_json::json;
 
 use super::ActionService;
+use crate::boxed;
 
 const ACTION: ActionKind = ActionKind::Security;
 
 impl ActionService {
     /// Loads the form. For a review, adds its errors or its plan.
+    #[boxed]
     pub async fn get_security(
         &self,
         cx: &RequestContext,
@@ -60,6 +62,7 @@ impl ActionService {
     }
 
     /// Like [`Self::read_security`], and lists who still connects in plaintext.
+    #[boxed]
     pub async fn security_overview(
         &self,
         cx: &RequestContext,
@@ -118,6 +121,7 @@ impl ActionService {
     /// Returns whether it did.
     ///
     /// It restarts nothing and needs no quorum, so it is no operation, and no policy delays it.
+    #[boxed]
     pub async fn renew_certificate_if_due(
         &self,
         name: &EnsembleName,

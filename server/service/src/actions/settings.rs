@@ -21,6 +21,7 @@ use menagerie_view::actions::{
 };
 
 use super::ActionService;
+use crate::boxed;
 
 /// The settings that a form changes.
 struct Current {
@@ -33,6 +34,7 @@ struct Current {
 impl ActionService {
     /// Reads the current settings. The page is empty if Menagerie doesn't change them for this kind
     /// of ensemble.
+    #[boxed]
     pub async fn get_settings(
         &self,
         cx: &RequestContext,
@@ -44,6 +46,7 @@ impl ActionService {
 
     /// Loads the form. With `review=yes`, adds its errors or its plan. If the settings cannot be
     /// changed, adds a blocked plan that says why.
+    #[boxed]
     pub async fn get_configure(
         &self,
         cx: &RequestContext,

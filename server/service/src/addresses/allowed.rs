@@ -15,10 +15,11 @@ use menagerie_store::{AddressChange, AuditIntent};
 use serde_json::json;
 
 use super::{AddressService, authorize, refusal};
-use crate::input::invalid;
+use crate::{boxed, input::invalid};
 
 impl AddressService {
     /// Adds an entry unless the list has it, and returns its normal form.
+    #[boxed]
     pub async fn allow_address(&self, cx: &RequestContext, pattern: &str) -> Result<String> {
         authorize(cx)?;
         let entry = parse(pattern)?;
@@ -39,6 +40,7 @@ impl AddressService {
 
     /// Removes an entry. Ensembles that depend on it stay in the fleet, but are no longer
     /// contacted.
+    #[boxed]
     pub async fn disallow_address(&self, cx: &RequestContext, pattern: &str) -> Result<()> {
         authorize(cx)?;
         let entry = parse(pattern)?;

@@ -11,6 +11,7 @@ use menagerie_model::{addresses::AddressError, form_field::Field};
 use tokio::{net::lookup_host, time::timeout};
 
 use super::{AddressService, refusal};
+use crate::boxed;
 
 const RESOLVE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The most addresses that are taken from one name.
@@ -63,6 +64,7 @@ impl AddressService {
 /// Returns the addresses of a host in order, or none if it doesn't resolve.
 ///
 /// Like Java's client, it prefers IPv4. A server with both kinds would otherwise count twice.
+#[boxed]
 pub async fn resolve(host: &str) -> Vec<IpAddr> {
     let found = timeout(RESOLVE_TIMEOUT, lookup_host((host, 0)))
         .await

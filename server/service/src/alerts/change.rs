@@ -24,6 +24,7 @@ use uuid::Uuid;
 use super::AlertService;
 use crate::{
     access::validate,
+    boxed,
     input::{invalid, validate_reason},
 };
 
@@ -31,6 +32,7 @@ const MUTE_HOURS_RANGE: RangeInclusive<u16> = 1..=90 * 24;
 
 impl AlertService {
     /// Records that the caller is handling an alert. The alert keeps firing.
+    #[boxed]
     pub async fn acknowledge_alert(&self, cx: &RequestContext, id: &str) -> Result<()> {
         let alert = self
             .list_alerts(cx, "")
@@ -53,6 +55,7 @@ impl AlertService {
     }
 
     /// Mutes alerts and returns the mute's ID.
+    #[boxed]
     pub async fn mute_alerts(&self, cx: &RequestContext, form: &MuteForm) -> Result<String> {
         let scope = parse_configurable_scope(cx, &form.scope)?;
         let rule = match form.rule.trim() {
@@ -86,6 +89,7 @@ impl AlertService {
     }
 
     /// Ends a mute early.
+    #[boxed]
     pub async fn unmute_alerts(&self, cx: &RequestContext, id: &str) -> Result<()> {
         self.refresh_alerts().await?;
         let mute = self

@@ -30,7 +30,7 @@ use menagerie_store::AlertChange;
 use menagerie_view::alerts::page::{Receiver, ReceiversPage};
 use serde_json::json;
 
-use crate::alerts::not_found;
+use crate::{alerts::not_found, boxed};
 
 /// The maximum number of receivers on a page.
 const MAX_LISTED: usize = 100;
@@ -38,6 +38,7 @@ const MAX_LISTED: usize = 100;
 impl AlertService {
     /// Loads the receivers page. If there are too many to list, those that overlap `scope` come
     /// first.
+    #[boxed]
     pub async fn get_receivers_page(
         &self,
         cx: &RequestContext,
@@ -77,6 +78,7 @@ impl AlertService {
 
     /// Lists the receivers of the configuration file, then those of the console. Without Postgres,
     /// it lists the last known ones.
+    #[boxed]
     pub async fn list_receivers(&self, cx: &RequestContext) -> Result<Vec<Receiver>> {
         cx.authorize_somewhere(Verb::Configure)?;
         let receivers = self
@@ -93,6 +95,7 @@ impl AlertService {
             .collect())
     }
 
+    #[boxed]
     pub async fn get_receiver(&self, cx: &RequestContext, name: &str) -> Result<Receiver> {
         let entry = self.find_receiver(cx, name).await?;
         Ok(describe(&cx.rights(), &entry))
@@ -100,6 +103,7 @@ impl AlertService {
 
     /// Lists the most recent deliveries to the caller's receivers. Rights on everything also show
     /// those to removed ones.
+    #[boxed]
     pub async fn list_deliveries(&self, cx: &RequestContext) -> Result<Vec<Delivery>> {
         cx.authorize_somewhere(Verb::Configure)?;
         let rights = cx.rights();
@@ -126,6 +130,7 @@ impl AlertService {
     }
 
     /// Sends one test message, even during quiet hours, and returns the result.
+    #[boxed]
     pub async fn test_receiver(&self, cx: &RequestContext, name: &str) -> Result<Delivery> {
         let entry = self.find_receiver(cx, name).await?;
         let scope = entry.stored.map_or(Scope::Everything, |stored| stored.settings.scope);

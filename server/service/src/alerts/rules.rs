@@ -24,7 +24,7 @@ use super::{
     change::{audit_json, not_found, parse_configurable_scope, parse_rule},
     overlaps, visible_scopes,
 };
-use crate::{access::validate, input::invalid};
+use crate::{access::validate, boxed, input::invalid};
 
 /// Bounds for the time that a condition must hold before its rule fires: up to 18 hours.
 const FOR_SECONDS_RANGE: RangeInclusive<u16> = 1..=64_800;
@@ -84,6 +84,7 @@ impl AlertService {
     }
 
     /// Sets a threshold and returns its ID.
+    #[boxed]
     pub async fn set_threshold(&self, cx: &RequestContext, form: &ThresholdForm) -> Result<String> {
         let scope = parse_configurable_scope(cx, &form.scope)?;
         let rule = parse_rule(&form.rule, &scope)?;
@@ -117,6 +118,7 @@ impl AlertService {
         Ok(threshold.id)
     }
 
+    #[boxed]
     pub async fn remove_threshold(&self, cx: &RequestContext, id: &str) -> Result<()> {
         self.refresh_alerts().await?;
         let threshold = self

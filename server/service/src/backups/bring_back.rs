@@ -13,7 +13,10 @@ use super::{
     exact::in_time,
     file::{RecordReader, unreadable},
 };
-use crate::znodes::{MAX_IMPORT_FILE_BYTES, Record, ZnodeAccessError, parse_path};
+use crate::{
+    boxed,
+    znodes::{MAX_IMPORT_FILE_BYTES, Record, ZnodeAccessError, parse_path},
+};
 
 /// Enough for any time or zxid.
 const MAX_AUDITED_CHARS: usize = 40;
@@ -54,6 +57,7 @@ impl SubtreeFile {
 impl BackupService {
     /// Returns a backed-up subtree as JSON lines, to be imported into `target`. That ignores ACLs,
     /// so it is audited, and takes the right to download it.
+    #[boxed]
     pub async fn read_backed_up_subtree(
         &self,
         cx: &RequestContext,

@@ -8,10 +8,12 @@ use super::{
     BackupService,
     file::{RecordReader, unreadable},
 };
+use crate::boxed;
 
 impl BackupService {
     /// Reads the unchecked backups of one ensemble, or of all. Returns the times of those that stay
     /// unchecked, because their files can't be read.
+    #[boxed]
     pub async fn check_older_backups(&self, only: Option<&EnsembleName>) -> Result<Vec<Timestamp>> {
         let mut still_unchecked = Vec::new();
         let unchecked = self.store.unchecked_backups().await?;

@@ -20,7 +20,10 @@ use menagerie_view::{
 };
 
 use super::{BackupService, blocked};
-use crate::input::{invalid, time::parse_time};
+use crate::{
+    boxed,
+    input::{invalid, time::parse_time},
+};
 
 /// Both kinds of backups are due at the same time. Within this margin, the kind that suits the
 /// restore wins over the later one.
@@ -39,6 +42,7 @@ enum Moment {
 impl BackupService {
     /// Returns where a restore is previewed. It changes nothing, and each preview authorizes its
     /// own target again.
+    #[boxed]
     pub async fn choose_restore(
         &self,
         cx: &RequestContext,

@@ -26,12 +26,13 @@ use tokio::time::Instant;
 use tracing::{info, warn};
 
 use super::{BackupService, archive_key, blocked, file::RecordReader, retention, state_after};
-use crate::znodes::Export;
+use crate::{boxed, znodes::Export};
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
 impl BackupService {
     /// Runs the scheduled backup, unless another replica has claimed it.
+    #[boxed]
     pub async fn back_up_when_due(&self, name: &EnsembleName) -> Result<()> {
         let at = self.clock.now().floor_to_second();
         let claim = BackupClaim {
@@ -44,6 +45,7 @@ impl BackupService {
     }
 
     /// Starts a backup on request, and returns without waiting for it.
+    #[boxed]
     pub async fn back_up(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Backup> {
         cx.authorize(Verb::Admin, name)?;
         let uid = self.lookup.status_of(name)?.uid.clone();
@@ -84,6 +86,7 @@ impl BackupService {
     /// Takes a backup for an operation, and waits for it.
     ///
     /// Doesn't wait for a running backup, which may be the one that a killed engine has left.
+    #[boxed]
     pub async fn back_up_for_operation(&self, name: &EnsembleName) -> Result<Backup> {
         self.save_export(name, Export::new(name.clone())).await
     }

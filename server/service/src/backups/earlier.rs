@@ -18,6 +18,7 @@ use serde_json::json;
 
 use super::{BackupService, archive_key, blocked};
 use crate::{
+    boxed,
     input::{time::parse_time, validate_reason},
     lookup::ownership::may_see_deleted,
 };
@@ -52,6 +53,7 @@ pub(super) fn select_assigned(exact: &[ExactBackup]) -> Earlier {
 impl BackupService {
     /// Sums up the backups of deleted ensembles by name, for the clusters that the caller
     /// administers.
+    #[boxed]
     pub async fn list_earlier_backups(&self, cx: &RequestContext) -> Result<Vec<EarlierBackups>> {
         let rights = cx.rights();
         if !rights.may_somewhere(Verb::Admin) {
@@ -115,6 +117,7 @@ impl BackupService {
     ///
     /// If there are several, which may have been other teams', `backup` must be the time of a
     /// backup of the right one.
+    #[boxed]
     pub async fn assign_earlier_backups(
         &self,
         cx: &RequestContext,
@@ -152,6 +155,7 @@ impl BackupService {
     ///
     /// `are_assigned` chooses those that are assigned to the present ensemble, instead of the
     /// others.
+    #[boxed]
     pub async fn delete_earlier_backups(
         &self,
         cx: &RequestContext,

@@ -58,7 +58,7 @@ use tokio::sync::{Semaphore, watch};
 use uuid::Uuid;
 
 use super::{BackupService, Download, blocked, file::unreadable};
-use crate::{input::time::parse_time, lookup::ownership::may_see_deleted};
+use crate::{boxed, input::time::parse_time, lookup::ownership::may_see_deleted};
 
 pub(super) use self::past::in_time;
 pub use self::{upload::Upload, upload_folder::remove_abandoned_uploads};
@@ -112,6 +112,7 @@ pub fn read_keys(config: &ExactBackupConfig) -> Result<Keys> {
 impl BackupService {
     /// Lists an ensemble's exact backups, and what its logs cover. Cluster administrators also get
     /// those of deleted ensembles.
+    #[boxed]
     pub async fn get_exact_backups(
         &self,
         cx: &RequestContext,
@@ -144,6 +145,7 @@ impl BackupService {
     }
 
     /// Opens the file of the exact backup taken at `at`, or of the newest one, as it is stored.
+    #[boxed]
     pub async fn download_exact_backup(
         &self,
         cx: &RequestContext,

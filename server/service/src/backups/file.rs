@@ -9,7 +9,7 @@ use menagerie_core::error::Error;
 use menagerie_integrations::archive::Content;
 use menagerie_model::{backups::BackupBlocker, error::AppError};
 
-use crate::znodes::Record;
+use crate::{boxed, znodes::Record};
 
 /// Decompressed bytes per batch, unless a single line is longer.
 const BATCH_BYTES: usize = 256 << 10;
@@ -32,6 +32,7 @@ impl RecordReader {
     }
 
     /// Returns the next batch, or `None` at the end. A batch is empty in the middle of a long line.
+    #[boxed]
     pub async fn next(&mut self) -> io::Result<Option<Vec<Record>>> {
         let Some(content) = &mut self.content else { return self.finish() };
         // The buffer holds at most an unfinished line, which needs no second scan.

@@ -20,9 +20,10 @@ use menagerie_store::AuditIntent;
 use serde_json::{Value, json};
 
 use super::{BackupService, blocked};
-use crate::{access::validate::not_offered, input::validate_optional_reason};
+use crate::{access::validate::not_offered, boxed, input::validate_optional_reason};
 
 impl BackupService {
+    #[boxed]
     pub async fn get_backup_coverage(
         &self,
         cx: &RequestContext,
@@ -35,6 +36,7 @@ impl BackupService {
     }
 
     /// Returns what [`Self::save_backup_mode`] would lead to.
+    #[boxed]
     pub async fn plan_backup_mode(
         &self,
         cx: &RequestContext,
@@ -56,6 +58,7 @@ impl BackupService {
 
     /// Sets an ensemble's own mode. Stored backups stay if that turns backups off. The reason may
     /// be empty.
+    #[boxed]
     pub async fn save_backup_mode(
         &self,
         cx: &RequestContext,

@@ -12,11 +12,15 @@ use menagerie_core::error::{Error, Result};
 use menagerie_model::{EnsembleName, OperationId};
 
 use super::{BackupService, file::RecordReader, key_suffix};
-use crate::znodes::{Export, ZnodeService};
+use crate::{
+    boxed,
+    znodes::{Export, ZnodeService},
+};
 
 impl BackupService {
     /// Exports the member in `pod`, reads the file back, and returns its key. Fails if an ACL hides
     /// any znode.
+    #[boxed]
     pub async fn export_member(
         &self,
         name: &EnsembleName,

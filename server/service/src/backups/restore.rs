@@ -35,7 +35,7 @@ use tokio::time::timeout;
 
 use super::{BackupService, blocked, state_after};
 use crate::{
-    admission::direct::Handling, audit::audited::Change, input::validate_reason,
+    admission::direct::Handling, audit::audited::Change, boxed, input::validate_reason,
     znodes::parse_substitute_acl,
 };
 
@@ -55,6 +55,7 @@ pub(crate) struct CheckedRestore {
 impl BackupService {
     /// Lists the latest restores of an ensemble's backups, omitting targets that are hidden from
     /// the caller.
+    #[boxed]
     pub async fn list_restores(
         &self,
         cx: &RequestContext,
@@ -71,6 +72,7 @@ impl BackupService {
 
     /// Starts a restore, or files a request if the target's policies ask for one. Repeating a
     /// failed restore resumes it.
+    #[boxed]
     pub async fn restore_backup(
         &self,
         cx: &RequestContext,

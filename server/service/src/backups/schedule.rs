@@ -22,13 +22,14 @@ use menagerie_view::backups::schedule::{ScheduleForm, SchedulePlan, ScheduleSett
 use serde_json::{Value, json};
 
 use super::{BackupService, HOUR_MS, blocked, retention};
-use crate::{access::validate, input::validate_optional_reason};
+use crate::{access::validate, boxed, input::validate_optional_reason};
 
 /// The custom schedules, each with the UID of its ensemble.
 pub(super) type Schedules = HashMap<EnsembleName, (Uid, BackupSchedule)>;
 
 impl BackupService {
     /// Fails if the ensemble isn't backed up.
+    #[boxed]
     pub async fn get_backup_schedule(
         &self,
         cx: &RequestContext,
@@ -39,6 +40,7 @@ impl BackupService {
     }
 
     /// Validates a change, and lists the backups that it would remove.
+    #[boxed]
     pub async fn plan_backup_schedule(
         &self,
         cx: &RequestContext,
@@ -51,6 +53,7 @@ impl BackupService {
 
     /// Works like [`Self::plan_backup_schedule`], but also for an ensemble that is yet to be
     /// created.
+    #[boxed]
     pub async fn plan_future_backup_schedule(
         &self,
         cx: &RequestContext,
@@ -75,6 +78,7 @@ impl BackupService {
 
     /// Saves a schedule, unless it would remove more than `max_deleted` backups. The reason may be
     /// empty.
+    #[boxed]
     pub async fn save_backup_schedule(
         &self,
         cx: &RequestContext,

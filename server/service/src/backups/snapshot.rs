@@ -14,11 +14,13 @@ use menagerie_zookeeper::admin_server::{SnapshotError, snapshot};
 use serde_json::json;
 
 use super::{BackupService, Download, blocked};
+use crate::boxed;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl BackupService {
     /// Requests a snapshot from a member, preferring a follower.
+    #[boxed]
     pub async fn take_snapshot(
         &self,
         cx: &RequestContext,

@@ -10,6 +10,8 @@ use tokio::{
     time::{Instant, sleep_until},
 };
 
+use crate::boxed;
+
 /// The shortest time between two fetches for one ensemble.
 const MIN_INTERVAL: Duration = Duration::from_secs(1);
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -55,6 +57,7 @@ impl<T: Send + Sync + 'static> FetchCache<T> {
     }
 
     /// Returns such a response without fetching one, or waiting for one.
+    #[boxed]
     pub async fn peek(&self, name: &EnsembleName, max_age: Duration) -> Option<Arc<T>> {
         let slot = self.0.get(name).await?;
         let (began_at, response) = slot.try_lock().ok()?.clone()?;

@@ -12,6 +12,7 @@ use menagerie_view::ensemble::client_load::PathLoad;
 use tokio::time::Instant;
 
 use super::source::MemberSource;
+use crate::boxed;
 
 pub struct Counters {
     /// The watches of all members. `None` unless each has reported its own.
@@ -31,6 +32,7 @@ struct MemberCounters {
 }
 
 impl Counters {
+    #[boxed]
     pub async fn take(sources: &[MemberSource], previous: Option<&Self>) -> Self {
         let read = async |source: &MemberSource| Some((source.counters().await?, Instant::now()));
         let answers = join_all(sources.iter().map(read)).await;

@@ -9,6 +9,7 @@ use menagerie_zookeeper::clients::Connection;
 use tokio::time::Instant;
 
 use super::source::MemberSource;
+use crate::boxed;
 
 pub struct Reading {
     /// By ID. They lack their pods, and what depends on the viewer.
@@ -22,6 +23,7 @@ pub struct Reading {
 }
 
 impl Reading {
+    #[boxed]
     pub async fn take(sources: &[MemberSource], previous: Option<&Self>, now: Timestamp) -> Self {
         let read =
             async |source: &MemberSource| Some((source.connections().await?, Instant::now()));

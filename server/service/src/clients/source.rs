@@ -14,6 +14,7 @@ use menagerie_zookeeper::{
 };
 
 use super::ClientService;
+use crate::boxed;
 
 /// The timeout of a connection, and of a query whose response is small.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(2);
@@ -68,6 +69,7 @@ impl MemberSource {
         &self.client_port.pod
     }
 
+    #[boxed]
     pub async fn connections(&self) -> Option<Vec<Connection>> {
         if let Some(stream) = self.open_admin().await
             && let Some(connections) = admin_server::connections(stream, LIST_TIMEOUT)
@@ -81,12 +83,14 @@ impl MemberSource {
             .ok_or_debug("could not run `cons`")
     }
 
+    #[boxed]
     pub async fn max_per_address(&self) -> Option<u32> {
         admin_server::max_client_connections(self.open_admin().await?, QUERY_TIMEOUT)
             .await
             .ok_or_debug("could not read `maxClientCnxns`")
     }
 
+    #[boxed]
     pub async fn max_buffer(&self) -> Option<u64> {
         admin_server::max_buffer(self.open_admin().await?, QUERY_TIMEOUT)
             .await
@@ -99,6 +103,7 @@ impl MemberSource {
             .ok_or_debug("could not read `skipACL`")
     }
 
+    #[boxed]
     pub async fn counters(&self) -> Option<Mntr> {
         if let Some(stream) = self.open_admin().await
             && let Some(mntr) = admin_server::monitor(stream, QUERY_TIMEOUT)
@@ -113,6 +118,7 @@ impl MemberSource {
     }
 
     /// Lists those of the whole ensemble.
+    #[boxed]
     pub async fn ephemerals(&self) -> Option<PathsBySession> {
         if let Some(stream) = self.open_admin().await
             && let Some(paths) = admin_server::ephemerals(stream, LIST_TIMEOUT)
@@ -127,6 +133,7 @@ impl MemberSource {
     }
 
     /// Counts the data watches or, without an AdminServer, the watches of all kinds.
+    #[boxed]
     pub async fn watch_count(&self) -> Option<u64> {
         if let Some(stream) = self.open_admin().await
             && let Some(count) = admin_server::watch_count(stream, QUERY_TIMEOUT)
@@ -140,6 +147,7 @@ impl MemberSource {
 
     /// Lists the data watches. ZooKeeper fires none while it copies them, so a failed attempt isn't
     /// repeated with `wchc`.
+    #[boxed]
     pub async fn watches(&self, time_limit: Duration) -> Option<PathsBySession> {
         match self.open_admin().await {
             Some(stream) => admin_server::watches(stream, time_limit)

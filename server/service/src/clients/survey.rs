@@ -33,6 +33,7 @@ use self::{
     trends::TrendCheck,
 };
 use super::ClientService;
+use crate::boxed;
 
 pub(super) use self::suspects::Suspects;
 
@@ -212,6 +213,7 @@ impl ClientService {
     }
 
     /// Runs the checks that are due, the most urgent first.
+    #[boxed]
     pub async fn run_survey(&self, survey: &mut Survey, status: &EnsembleStatus) {
         let Some(scene) = Scene::new(self, status) else { return };
         let publish = |survey: &Survey| {

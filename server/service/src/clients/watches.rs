@@ -10,6 +10,7 @@ use menagerie_zookeeper::clients::PathsBySession;
 use tokio::time::Instant;
 
 use super::source::{LIST_TIMEOUT, MemberSource};
+use crate::boxed;
 
 const MAX_UNASKED_WATCHES: u64 = 20_000;
 /// The time for all members, which leaves some of a request's minute to the rest of the page.
@@ -48,6 +49,7 @@ pub struct RequestedCount {
 
 impl RequestedCount {
     /// Asks one member after another, so that the others keep serving at full speed.
+    #[boxed]
     pub async fn take(sources: &[MemberSource], now: Timestamp) -> Self {
         let deadline = Instant::now() + COUNT_TIMEOUT;
         let mut members = HashMap::new();

@@ -32,7 +32,7 @@ use self::{
     source::{MAX_TAIL_LINES, Reader, Source},
 };
 use super::EnsembleService;
-use crate::{backups::Download, timeline::time_window::page_window};
+use crate::{backups::Download, boxed, timeline::time_window::page_window};
 
 /// The longest that one slow node may delay the other members' logs.
 const READ_TIMEOUT: Duration = Duration::from_secs(20);
@@ -41,6 +41,7 @@ const CHUNK_BYTES: usize = 64 << 10;
 
 impl EnsembleService {
     /// Loads the log page. `query.before` is the cursor within the range.
+    #[boxed]
     pub async fn read_logs_in_range(
         &self,
         cx: &RequestContext,
@@ -63,6 +64,7 @@ impl EnsembleService {
     }
 
     /// Returns the newest matching entries.
+    #[boxed]
     pub async fn read_logs(
         &self,
         cx: &RequestContext,
@@ -101,6 +103,7 @@ impl EnsembleService {
 
     /// Exports all matching entries as a file, oldest first. Its first lines name the logs that
     /// could not be read.
+    #[boxed]
     pub async fn export_logs(
         &self,
         cx: &RequestContext,

@@ -16,9 +16,11 @@ use menagerie_model::{
 use menagerie_view::ensemble::manifest::{Manifest, ManifestQuery};
 
 use super::EnsembleService;
+use crate::boxed;
 
 impl EnsembleService {
     /// Returns one object as YAML, with secrets masked.
+    #[boxed]
     pub async fn get_manifest(
         &self,
         cx: &RequestContext,

@@ -6,7 +6,7 @@ use menagerie_model::{EnsembleName, Member, error::AppError, kubernetes::object:
 use menagerie_view::ensemble::{logs::LogQuery, manifest::ManifestQuery, report::Report};
 
 use super::EnsembleService;
-use crate::backups::Download;
+use crate::{backups::Download, boxed};
 
 /// Each has at most a page of entries. Members that don't serve come first.
 const MAX_LOGS: usize = 9;
@@ -16,6 +16,7 @@ const MAX_CONCURRENT_READS: usize = 4;
 impl EnsembleService {
     /// Reads each part through the service that shows it, and so with its permission and its masks.
     /// A part that fails says why.
+    #[boxed]
     pub async fn report(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Report> {
         let summary = self.get_ensemble_summary(cx, name).await?;
         let status = &summary.status;

@@ -9,8 +9,10 @@ use menagerie_view::ensemble::settings::SettingsPage;
 use tracing::debug;
 
 use super::{EnsembleService, buttons::action_buttons};
+use crate::boxed;
 
 impl EnsembleService {
+    #[boxed]
     pub async fn get_settings_page(
         &self,
         cx: &RequestContext,

@@ -21,9 +21,13 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::EnsembleService;
-use crate::access::{secret, validate};
+use crate::{
+    access::{secret, validate},
+    boxed,
+};
 
 impl EnsembleService {
+    #[boxed]
     pub async fn list_status_links(
         &self,
         cx: &RequestContext,
@@ -35,6 +39,7 @@ impl EnsembleService {
     }
 
     /// Creates a link and returns its URL. Only the hash of its secret is stored.
+    #[boxed]
     pub async fn create_status_link(
         &self,
         cx: &RequestContext,
@@ -61,6 +66,7 @@ impl EnsembleService {
         Ok((link, url))
     }
 
+    #[boxed]
     pub async fn revoke_status_link(
         &self,
         cx: &RequestContext,
@@ -77,6 +83,7 @@ impl EnsembleService {
     }
 
     /// Loads the status page for a link's secret.
+    #[boxed]
     pub async fn get_status_page(&self, key: &str) -> Result<StatusPage> {
         let now = self.clock.now();
         let is_name_reused = |link: &LinkTarget| match &link.uid {

@@ -11,9 +11,11 @@ use menagerie_view::{
 };
 
 use super::EnsembleService;
+use crate::boxed;
 
 impl EnsembleService {
     /// Loads the backups page, which outlives the ensemble.
+    #[boxed]
     pub async fn get_backups_page(
         &self,
         cx: &RequestContext,
@@ -24,6 +26,7 @@ impl EnsembleService {
     }
 
     /// Lists the connected clients with their rates, pods, watch counts and ephemeral znodes.
+    #[boxed]
     pub async fn list_clients(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Clients> {
         let write_rates = Box::pin(self.backups.recent_write_rates(name));
         self.clients.list_clients(cx, name, write_rates).await
@@ -31,6 +34,7 @@ impl EnsembleService {
 
     /// Groups the clients by workload, and adds the busiest paths. A refresh accepts older lists of
     /// watches and ephemeral znodes.
+    #[boxed]
     pub async fn get_client_load(
         &self,
         cx: &RequestContext,

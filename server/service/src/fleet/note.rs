@@ -13,6 +13,7 @@ use menagerie_store::StoredView;
 use tokio::sync::watch;
 
 use super::FleetService;
+use crate::boxed;
 
 /// Cached accepted findings and saved views.
 #[derive(Default)]
@@ -26,6 +27,7 @@ pub struct Notes {
 impl FleetService {
     /// Reloads the cache. This replica's changes apply immediately, another replica's at the next
     /// periodic refresh.
+    #[boxed]
     pub async fn refresh_notes(&self) -> Result<()> {
         let accepted = self.store.accepted_findings(self.clock.now()).await?.into_iter();
         let current = accepted.filter(|(accepted, written_at)| {

@@ -22,7 +22,7 @@ use menagerie_view::{
 
 use super::FleetService;
 use crate::{
-    alerts::visible_scopes, input::time::bad_parameter, timeline::time_window::page_window,
+    alerts::visible_scopes, boxed, input::time::bad_parameter, timeline::time_window::page_window,
 };
 
 const DEFAULT_FLEET_RANGE: &str = "24h";
@@ -30,6 +30,7 @@ const DEFAULT_FLEET_RANGE: &str = "24h";
 impl FleetService {
     /// Loads the alerts page. The time range selects resolved alerts, and never hides one that is
     /// firing.
+    #[boxed]
     pub async fn get_alerts_page(
         &self,
         cx: &RequestContext,

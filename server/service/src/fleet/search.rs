@@ -12,6 +12,7 @@ use menagerie_view::{
 
 use self::index::SearchContext;
 use super::FleetService;
+use crate::boxed;
 
 /// For each kind that comes from Postgres.
 const MAX_STORED_RESULTS: usize = 5;
@@ -20,6 +21,7 @@ const MAX_QUERY_LEN: usize = 200;
 
 impl FleetService {
     /// Returns the matches, best first. An empty query gives the pages that the caller may open.
+    #[boxed]
     pub async fn search(
         &self,
         cx: &RequestContext,

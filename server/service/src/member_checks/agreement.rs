@@ -29,6 +29,7 @@ use tokio::{
 use tracing::{debug, warn};
 
 use super::MemberCheckService;
+use crate::boxed;
 
 const TREE_TIMEOUT: Duration = Duration::from_secs(600);
 const DIGEST_TIMEOUT: Duration = Duration::from_secs(2);
@@ -97,6 +98,7 @@ impl Results {
 impl MemberCheckService {
     /// Compares the serving members. Fails if there is no leader, or if one of them stops serving
     /// meanwhile.
+    #[boxed]
     pub async fn compare_members(&self, name: &EnsembleName) -> Result<()> {
         let (status, begin) = self.poll_baseline(name).await?;
         let members: Vec<&Member> =
@@ -151,6 +153,7 @@ impl MemberCheckService {
 
     /// Compares the members for a caller that can't wait long, unless that was just tried. Without
     /// a result, what was known stays.
+    #[boxed]
     pub async fn compare_members_briefly(&self, name: &EnsembleName) {
         let Some(status) = self.find_due_status(name) else { return };
         match timeout(BRIEF_TIMEOUT, Box::pin(self.compare_members(name))).await {

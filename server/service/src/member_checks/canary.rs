@@ -13,6 +13,7 @@ use menagerie_zookeeper::canary;
 use tokio::time::Instant;
 
 use super::MemberCheckService;
+use crate::boxed;
 
 /// The interval while a member fails. All members are then checked at once.
 const RETRY_INTERVAL: Duration = Duration::from_secs(15);
@@ -45,6 +46,7 @@ impl MemberCheckService {
             && self.lookup.running_operation(&status.name).is_none()
     }
 
+    #[boxed]
     pub async fn run_canary(&self, canary: &mut Canary, status: &EnsembleStatus) {
         let name = &status.name;
         let interval = self.canary_interval();

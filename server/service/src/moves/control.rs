@@ -15,11 +15,12 @@ use menagerie_view::moves::MoveStatus;
 use serde_json::json;
 
 use super::{MoveService, blocked};
-use crate::admission::ensure_open_or_emergency;
+use crate::{admission::ensure_open_or_emergency, boxed};
 
 impl MoveService {
     /// Takes the open move out of an ensemble to its next stage. A rehearsal or a copy then runs
     /// with the caller's permissions.
+    #[boxed]
     pub async fn control_move(
         &self,
         cx: &RequestContext,

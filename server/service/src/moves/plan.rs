@@ -18,6 +18,7 @@ use menagerie_view::moves::{MoveForm, MovePlan};
 use tokio::time::timeout;
 
 use super::{MoveService, blocked, to_target_mark};
+use crate::boxed;
 
 /// How long a plan reads the source's counters. The rehearsal reads them all before it writes.
 const COUNTERS_TIMEOUT: Duration = Duration::from_secs(10);
@@ -33,6 +34,7 @@ pub(crate) struct CheckedMove {
 }
 
 impl MoveService {
+    #[boxed]
     pub async fn plan_move(
         &self,
         cx: &RequestContext,

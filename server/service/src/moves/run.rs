@@ -34,6 +34,7 @@ use uuid::Uuid;
 use super::{MoveService, blocked};
 use crate::{
     admission::to_cause,
+    boxed,
     claim::renew_until_lost,
     znodes::mirror::{Changes, Checksums, Differences, KnownAcls, Mark, Tree},
 };
@@ -57,6 +58,7 @@ struct Run<'a> {
 impl MoveService {
     /// Claims a move that has a rehearsal or a copy to do, between clusters that this replica
     /// knows.
+    #[boxed]
     pub async fn claim_move(&self) -> Result<Option<StoredMove>> {
         let clusters = self.state.listed_clusters();
         let now = self.clock.now();
@@ -65,6 +67,7 @@ impl MoveService {
 
     /// Does the work of a claimed move, and records its result. Returns early if the move is
     /// cancelled or the claim is lost.
+    #[boxed]
     pub async fn run_move(&self, mut stored: StoredMove) -> Result<()> {
         let progress = AtomicU64::new(0);
         let revision = stored.revision;

@@ -9,9 +9,10 @@ use menagerie_store::StoredMove;
 use menagerie_view::moves::{MoveForm, MovePage, MoveStatus};
 
 use super::MoveService;
-use crate::admission::to_cause;
+use crate::{admission::to_cause, boxed};
 
 impl MoveService {
+    #[boxed]
     pub async fn get_move_page(
         &self,
         cx: &RequestContext,
@@ -37,6 +38,7 @@ impl MoveService {
 
     /// Returns the newest move out of an ensemble. While it waits for the user, lists the source's
     /// clients too.
+    #[boxed]
     pub async fn get_move(
         &self,
         cx: &RequestContext,

@@ -24,6 +24,7 @@ use super::{ObjectService, hideable_sets, required_verb};
 use crate::{
     admission::direct::{Handling, not_schedulable},
     audit::audited::{Change, ChangeOutcome},
+    boxed,
     input::invalid,
 };
 
@@ -49,6 +50,7 @@ impl ObjectService {
     }
 
     /// Returns the plan of an action together with what the policies say about it.
+    #[boxed]
     pub async fn review_object(
         &self,
         cx: &RequestContext,
@@ -87,6 +89,7 @@ impl ObjectService {
 
     /// Runs the action, or files a request for it. To delete data, a confirmation must match the
     /// ensemble's name.
+    #[boxed]
     pub async fn change_object(
         &self,
         cx: &RequestContext,

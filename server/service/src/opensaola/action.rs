@@ -20,6 +20,7 @@ use serde_json::json;
 use super::{OpenSaolaService, map_write_error, wait};
 use crate::{
     audit::audited::{Change, ChangeOutcome},
+    boxed,
     input::invalid,
 };
 
@@ -43,21 +44,23 @@ pub struct Confirmation<'a> {
 
 impl OpenSaolaService {
     /// Plans an action without writing anything.
-    pub async fn plan_package(
-        &self,
+    #[boxed]
+    pub async fn plan_package<'a>(
+        &'a self,
         cx: &RequestContext,
-        request: PackageRequest<'_>,
+        request: PackageRequest<'a>,
     ) -> Result<PackagePlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
         build_plan(&cluster, request).await.map(|(plan, _)| plan)
     }
 
     /// Runs and audits a confirmed action.
-    pub async fn change_package(
-        &self,
+    #[boxed]
+    pub async fn change_package<'a>(
+        &'a self,
         cx: &RequestContext,
-        request: PackageRequest<'_>,
-        confirmation: Confirmation<'_>,
+        request: PackageRequest<'a>,
+        confirmation: Confirmation<'a>,
     ) -> Result<ChangeOutcome> {
         let action = audit_action(request.action);
         let details = json!({"cluster": request.cluster, "package": request.package});

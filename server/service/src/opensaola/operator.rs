@@ -29,6 +29,7 @@ use serde_json::json;
 use super::{Confirmation, OpenSaolaService};
 use crate::{
     audit::audited::{Change, ChangeOutcome},
+    boxed,
     input::invalid,
 };
 
@@ -43,6 +44,7 @@ pub struct OperatorRequest<'a> {
 
 impl OpenSaolaService {
     /// Loads the form for a new operator. With `review=yes`, adds its errors or its plan.
+    #[boxed]
     pub async fn get_operator(
         &self,
         cx: &RequestContext,
@@ -66,6 +68,7 @@ impl OpenSaolaService {
     }
 
     /// Plans a new operator without writing anything. Fails with the form's first error.
+    #[boxed]
     pub async fn plan_new_operator(
         &self,
         cx: &RequestContext,
@@ -77,11 +80,12 @@ impl OpenSaolaService {
 
     /// Creates an operator. Here the confirmation's reviewed version is the name of the package
     /// that the user saw.
-    pub async fn create_operator(
-        &self,
+    #[boxed]
+    pub async fn create_operator<'a>(
+        &'a self,
         cx: &RequestContext,
         form: &OperatorForm,
-        confirmation: Confirmation<'_>,
+        confirmation: Confirmation<'a>,
     ) -> Result<ChangeOutcome> {
         let details = json!({
             "cluster": form.cluster,
@@ -118,21 +122,23 @@ impl OpenSaolaService {
     }
 
     /// Plans a change to an operator without writing anything.
-    pub async fn plan_operator(
-        &self,
+    #[boxed]
+    pub async fn plan_operator<'a>(
+        &'a self,
         cx: &RequestContext,
-        request: OperatorRequest<'_>,
+        request: OperatorRequest<'a>,
     ) -> Result<OperatorPlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
         plan::change(&cluster, request).await.map(|(plan, _)| plan)
     }
 
     /// Runs and audits a confirmed change.
-    pub async fn change_operator(
-        &self,
+    #[boxed]
+    pub async fn change_operator<'a>(
+        &'a self,
         cx: &RequestContext,
-        request: OperatorRequest<'_>,
-        confirmation: Confirmation<'_>,
+        request: OperatorRequest<'a>,
+        confirmation: Confirmation<'a>,
     ) -> Result<ChangeOutcome> {
         let details = json!({
             "cluster": request.cluster,

@@ -21,7 +21,10 @@ use super::{
     check::{self, CheckedPackage},
     map_write_error, wait,
 };
-use crate::audit::audited::{Change, ChangeOutcome};
+use crate::{
+    audit::audited::{Change, ChangeOutcome},
+    boxed,
+};
 
 impl OpenSaolaService {
     /// Loads the publish page.
@@ -42,6 +45,7 @@ impl OpenSaolaService {
     }
 
     /// Checks an archive without writing anything.
+    #[boxed]
     pub async fn check_package(
         &self,
         cx: &RequestContext,
@@ -57,6 +61,7 @@ impl OpenSaolaService {
 
     /// Publishes an archive. `expected` names the package that the user agreed to replace, and
     /// `None` accepts whichever is enabled.
+    #[boxed]
     pub async fn publish_package(
         &self,
         cx: &RequestContext,

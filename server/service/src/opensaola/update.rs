@@ -18,6 +18,7 @@ use super::{OpenSaolaService, map_write_error, wait};
 use crate::{
     admission::direct::{Handling, not_schedulable},
     audit::audited::{Change, ChangeOutcome},
+    boxed,
 };
 
 /// The user's confirmation of a package update.
@@ -43,6 +44,7 @@ impl OpenSaolaService {
     }
 
     /// Returns the plan together with what the policies say about it.
+    #[boxed]
     pub async fn review_package_update(
         &self,
         cx: &RequestContext,
@@ -101,11 +103,12 @@ impl OpenSaolaService {
 
     /// Starts or cancels a package update, or files a request for it. Cancelling is a recovery, so
     /// no policy restricts it.
-    pub async fn update_package(
-        &self,
+    #[boxed]
+    pub async fn update_package<'a>(
+        &'a self,
         cx: &RequestContext,
         name: &EnsembleName,
-        confirmation: UpdateConfirmation<'_>,
+        confirmation: UpdateConfirmation<'a>,
     ) -> Result<Submitted<ChangeOutcome>> {
         let action = audit_action(confirmation.cancel);
         let change = Change {

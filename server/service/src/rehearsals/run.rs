@@ -26,7 +26,7 @@ use tokio::time::timeout;
 use tracing::{Instrument, info, warn};
 
 use super::{REMOVAL, RehearsalService};
-use crate::admission::to_cause;
+use crate::{admission::to_cause, boxed};
 
 const CLAIM_MS: i64 = MINUTE;
 /// Shorter than the claim, so that no two replicas start an operation.
@@ -45,6 +45,7 @@ const WATCH_LAG_MS: i64 = 10_000;
 
 impl RehearsalService {
     /// Moves on one rehearsal that is due. Returns whether there was one.
+    #[boxed]
     pub async fn advance_rehearsal(&self) -> Result<bool> {
         let now = self.clock.now();
         let claimed_until = now.plus_ms(CLAIM_MS);

@@ -27,6 +27,7 @@ use tracing::error;
 use super::RequestService;
 use crate::{
     admission::file::{ensure_schedulable, schedule},
+    boxed,
     input::invalid,
     operations::ensure_losses_confirmed,
 };
@@ -38,6 +39,7 @@ const MAX_CONTROL_ATTEMPTS: usize = 20;
 
 impl RequestService {
     /// Files the bulk change that was reviewed with this fingerprint. Refusals are audited too.
+    #[boxed]
     pub async fn request_bulk(
         &self,
         cx: &RequestContext,
@@ -70,6 +72,7 @@ impl RequestService {
     }
 
     /// Returns a bulk change with its running operations, and how the caller can control it.
+    #[boxed]
     pub async fn bulk_progress(&self, cx: &RequestContext, id: &RequestId) -> Result<BulkProgress> {
         let mut request = self.visible_request(cx, id).await?.request;
         let bulk = request.subject.bulk_mut().ok_or_else(not_bulk)?;
@@ -83,6 +86,7 @@ impl RequestService {
 
     /// Holds back, releases or cancels the ensembles that haven't started. Running operations have
     /// their own controls.
+    #[boxed]
     pub async fn control_bulk(
         &self,
         cx: &RequestContext,

@@ -10,9 +10,11 @@ use menagerie_view::requests::{
 };
 
 use super::{PAGE_SIZE, RequestService};
+use crate::boxed;
 
 impl RequestService {
     /// Lists the changes of one ensemble, or all that the caller may see.
+    #[boxed]
     pub async fn list_changes(
         &self,
         cx: &RequestContext,

@@ -26,6 +26,7 @@ use crate::{
         event,
         file::{ensure_schedulable, principal, schedule},
     },
+    boxed,
     input::validate_reason,
 };
 
@@ -34,6 +35,7 @@ impl RequestService {
     ///
     /// An approval accepts the warnings that the requester saw. If there are more now, it needs the
     /// `fingerprint` of the request's page.
+    #[boxed]
     pub async fn decide_request(
         &self,
         cx: &RequestContext,

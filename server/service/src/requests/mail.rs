@@ -10,6 +10,7 @@ use menagerie_store::StoredRequest;
 use uuid::Uuid;
 
 use super::{RequestService, unverified_caller, waiting::can_decide};
+use crate::boxed;
 
 /// Stands for the accounts in subscriptions and deliveries. No receiver can have this name.
 pub const ACCOUNTS_RECEIVER: &str = "(accounts)";
@@ -19,6 +20,7 @@ const RECIPIENTS_PER_MESSAGE: usize = 50;
 impl RequestService {
     /// Returns the receivers that carry a notice to accounts, each in one language. Roles count as
     /// they are now.
+    #[boxed]
     pub async fn account_receivers(&self, notice: &Notice) -> Result<Vec<ReceiverConfig>> {
         let id = notice.request.as_deref().and_then(|id| Uuid::parse_str(id).ok());
         let (Some(mail), Some(id)) = (&self.config.mail, id) else { return Ok(Vec::new()) };

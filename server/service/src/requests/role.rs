@@ -9,7 +9,7 @@ use menagerie_model::{
 use menagerie_view::{access::temporary::RoleForm, requests::permissions::may_request_role};
 
 use super::RequestService;
-use crate::{access::validate, input::invalid};
+use crate::{access::validate, boxed, input::invalid};
 
 impl RequestService {
     /// Requests a temporary role for the caller. A role that is about to expire can be requested
@@ -17,6 +17,7 @@ impl RequestService {
     ///
     /// The scope need not exist, so that the response reveals nothing about ensembles that the
     /// caller can't see.
+    #[boxed]
     pub async fn request_role(
         &self,
         cx: &RequestContext,

@@ -23,7 +23,10 @@ use super::{
     preconditions::{RetryDelays, ensure_no_new_warning, ensure_policies_allow},
     review::Review,
 };
-use crate::admission::{event, to_cause};
+use crate::{
+    admission::{event, to_cause},
+    boxed,
+};
 
 /// How long other replicas leave a claimed request alone.
 const CLAIM_MS: i64 = 15_000;
@@ -36,12 +39,14 @@ const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(15);
 
 impl RequestService {
     /// Claims up to `limit` due requests for [`Self::advance_request`].
+    #[boxed]
     pub async fn claim_due_requests(&self, limit: usize) -> Result<Vec<Uuid>> {
         let now = self.clock.now();
         Ok(self.store.claim_due_requests(now, now.plus_ms(CLAIM_MS), limit).await?)
     }
 
     /// Starts, ends or defers a request. Safe to call at any time, and on several replicas at once.
+    #[boxed]
     pub async fn advance_request(&self, id: Uuid) -> Result<()> {
         let Some(mut stored) =
             self.store.find_request(id).await?.filter(|stored| !stored.request.is_final())

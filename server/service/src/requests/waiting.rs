@@ -18,6 +18,7 @@ use tokio::sync::watch;
 use uuid::Uuid;
 
 use super::{RequestService, unverified_caller};
+use crate::boxed;
 
 /// Only the newest are counted beyond this number.
 const MAX_CACHED: i64 = 1_000;
@@ -41,6 +42,7 @@ impl RequestCache {
 
 impl RequestService {
     /// Reads the requests that have changed into the cache.
+    #[boxed]
     pub async fn refresh_unfinished_requests(&self) -> Result<()> {
         let cached = self.cache.current();
         let revisions = self.store.unfinished_requests(MAX_CACHED).await?;

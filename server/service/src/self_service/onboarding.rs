@@ -25,6 +25,7 @@ use uuid::Uuid;
 use super::PolicyService;
 use crate::{
     access::secret,
+    boxed,
     input::{invalid, validate_optional_reason},
 };
 
@@ -44,6 +45,7 @@ struct Account {
 
 impl PolicyService {
     /// Returns what [`Self::onboard_team`] would do, or fails as it would.
+    #[boxed]
     pub async fn preview_team(&self, cx: &RequestContext, team: &NewTeam) -> Result<TeamPreview> {
         let policy = self.prepare_policy(cx, team.policy.clone())?;
         let roster = self.check_team(cx, team).await?;
@@ -76,6 +78,7 @@ impl PolicyService {
 
     /// Onboards a team into a scope that has no policy. The passwords of new users are returned
     /// only once.
+    #[boxed]
     pub async fn onboard_team(
         &self,
         cx: &RequestContext,

@@ -27,7 +27,7 @@ use menagerie_store::{AuditIntent, PolicyDeletion, PolicyEntry, UnreadablePolicy
 use menagerie_view::self_service::{policy_check::policy_errors, policy_form::page::PolicyList};
 
 use super::PolicyService;
-use crate::input::invalid;
+use crate::{boxed, input::invalid};
 
 pub(crate) use self::decide::is_free;
 
@@ -35,6 +35,7 @@ const MAX_PAGE_SIZE: u32 = 500;
 
 impl PolicyService {
     /// Lists up to 500 policies, starting after the scope `after`.
+    #[boxed]
     pub async fn list_policies(
         &self,
         cx: &RequestContext,
@@ -61,6 +62,7 @@ impl PolicyService {
     }
 
     /// Returns the policy of exactly this scope, or `None` if the caller sees none.
+    #[boxed]
     pub async fn get_policy(
         &self,
         cx: &RequestContext,
@@ -88,6 +90,7 @@ impl PolicyService {
     }
 
     /// Creates or replaces a policy. With `expected`, fails unless that is the stored revision.
+    #[boxed]
     pub async fn save_policy(
         &self,
         cx: &RequestContext,
@@ -105,6 +108,7 @@ impl PolicyService {
     }
 
     /// Deletes a policy. With `expected`, fails unless that is the stored revision.
+    #[boxed]
     pub async fn delete_policy(
         &self,
         cx: &RequestContext,

@@ -15,11 +15,13 @@ use menagerie_view::self_service::{
 };
 
 use super::PolicyService;
+use crate::boxed;
 
 const PAGE_SIZE: u32 = 50;
 
 impl PolicyService {
     /// Lists the policies after the scope `after`, or from the start if that is no scope.
+    #[boxed]
     pub async fn policies_page(&self, cx: &RequestContext, after: &str) -> Result<PoliciesPage> {
         let list = self.list_policies(cx, parse_scope(after).ok().as_ref(), PAGE_SIZE).await?;
         let can_add = cx
@@ -31,6 +33,7 @@ impl PolicyService {
     }
 
     /// Returns the policies that apply throughout a scope, as far as the caller sees them.
+    #[boxed]
     pub async fn policy_page(&self, cx: &RequestContext, scope: &str) -> Result<PolicyPage> {
         let scope = parse_scope(scope)?;
         let own = self.get_policy(cx, &scope).await?;
@@ -49,6 +52,7 @@ impl PolicyService {
 
     /// Opens a scope's policy in the editor. The form is blank if the scope is empty or has no
     /// policy.
+    #[boxed]
     pub async fn policy_editor(
         &self,
         cx: &RequestContext,
@@ -68,6 +72,7 @@ impl PolicyService {
 
     /// Applies a form's edits to the policy as it is now. If that can't be read, the form's
     /// revision still keeps it from being overwritten.
+    #[boxed]
     pub async fn rebase_policy_form(&self, cx: &RequestContext, form: &mut PolicyForm) {
         let Ok(scope) = parse_scope(form.scope()) else { return };
         if let Some(stored) = self

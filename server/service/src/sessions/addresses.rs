@@ -11,10 +11,12 @@ use menagerie_zookeeper::{
 };
 
 use super::{BACKUP_ROLES, SessionService, global_rights, tls::TlsPolicy};
+use crate::boxed;
 
 impl SessionService {
     /// Opens a short session that reads only the configuration, with the stored certificate and
     /// SASL login.
+    #[boxed]
     pub async fn visit(&self, address: &EnsembleAddress, endpoint: &Endpoint) -> Option<Visit> {
         let name = &address.name;
         let (host, _route) = self.open_address(address, endpoint).await?;
@@ -44,6 +46,7 @@ impl SessionService {
         Some(visited)
     }
 
+    #[boxed]
     pub async fn is_standalone(&self, address: &EnsembleAddress, endpoint: &Endpoint) -> bool {
         let Some((host, _route)) = self.open_address(address, endpoint).await else { return false };
         visit::is_standalone(&host).await
@@ -54,6 +57,7 @@ impl SessionService {
     ///
     /// Each side comes with the address that says whether it uses TLS. Returns `None` if no known
     /// server grants a session.
+    #[boxed]
     pub async fn check_quorum(
         &self,
         (known_address, known): (&EnsembleAddress, &[Endpoint]),

@@ -8,15 +8,18 @@ use menagerie_model::{
 use menagerie_zookeeper::session::{Host, Hosts, SaslLogin};
 
 use super::{BACKUP_ROLES, SessionService, addresses, global_rights, tls::TlsPolicy};
+use crate::boxed;
 
 impl SessionService {
     /// Like [`Self::hosts_of`], but never with the plaintext port of a member that has TLS.
+    #[boxed]
     pub async fn hosts_for_passwords(&self, name: &EnsembleName) -> Hosts {
         self.hosts(name, &TlsPolicy::for_passwords(), None).await
     }
 
     /// Returns the members to try, in order, with the handles that keep them reachable. For
     /// sessions that send no password.
+    #[boxed]
     pub async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
         self.hosts(name, &TlsPolicy::default(), None).await
     }

@@ -15,6 +15,7 @@ use tokio::time::timeout;
 use tracing::warn;
 
 use super::{Login, SessionService};
+use crate::boxed;
 
 /// Leaves most of the time for opening a session to the session itself.
 const LOGIN_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
@@ -86,6 +87,7 @@ impl SessionService {
     }
 
     /// Fetches the user from the ensemble's `Middleware`.
+    #[boxed]
     pub async fn platform_login(
         &self,
         cluster: &Cluster,

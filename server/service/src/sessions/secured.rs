@@ -21,6 +21,7 @@ use secrecy::ExposeSecret;
 use tracing::warn;
 
 use super::SessionService;
+use crate::boxed;
 
 const PLAINTEXT_TIMEOUT: Duration = Duration::from_secs(3);
 
@@ -114,6 +115,7 @@ impl SessionService {
     /// meets it.
     ///
     /// Of the users' passwords, it tries those that `before` lacks.
+    #[boxed]
     pub async fn verify_access(
         &self,
         name: &EnsembleName,

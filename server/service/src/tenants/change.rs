@@ -24,7 +24,7 @@ use tokio::time::{Instant, sleep};
 use uuid::Uuid;
 
 use super::{TenantService, blocked, logins};
-use crate::{admission::direct::Handling, audit::audited::Change, input::validate_reason};
+use crate::{admission::direct::Handling, audit::audited::Change, boxed, input::validate_reason};
 
 /// How long a request waits for its change, which then goes on in the background.
 const FINISH_TIMEOUT: Duration = Duration::from_secs(10);
@@ -35,6 +35,7 @@ impl TenantService {
     /// one.
     ///
     /// Returns the tenant as it is after a few seconds at most, or `None` once it is deleted.
+    #[boxed]
     pub async fn submit_change(
         &self,
         cx: &RequestContext,

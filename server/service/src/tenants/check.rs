@@ -18,7 +18,7 @@ use menagerie_store::TenantUpdate;
 use menagerie_zookeeper::znodes::ReadError;
 
 use super::TenantService;
-use crate::znodes::ZnodeAccessError;
+use crate::{boxed, znodes::ZnodeAccessError};
 
 /// The time between two checks: at rest, while the shared ensemble is written to, and after a
 /// failure.
@@ -88,6 +88,7 @@ impl TenantService {
         self.has_waited(at, interval_ms)
     }
 
+    #[boxed]
     pub async fn run_check(&self, check: &mut TenantCheck, status: &EnsembleStatus) {
         let Some((tenant, host)) =
             status.tenant.as_deref().and_then(|tenant| Some((tenant, self.serving_host(tenant)?)))

@@ -21,7 +21,7 @@ use menagerie_store::{AuditIntent, AuditedNotice, StoredTenant};
 use serde_json::json;
 
 use super::{TenantService, logins};
-use crate::znodes::chroot::SharedTree;
+use crate::{boxed, znodes::chroot::SharedTree};
 
 /// The time to save a small tenant.
 const SAVE_S: u16 = 2;
@@ -151,6 +151,7 @@ impl TenantService {
 
     /// Saves each tenant, and returns those of `excused` for which that has failed. If it fails for
     /// another, no tenant stays locked out.
+    #[boxed]
     pub async fn save_tenants(
         &self,
         host: &EnsembleName,

@@ -17,6 +17,7 @@ use menagerie_model::{
 };
 
 use super::TenantService;
+use crate::boxed;
 
 const MAX_LISTED_PATHS: usize = 20;
 
@@ -54,6 +55,7 @@ impl TenantService {
         }
     }
 
+    #[boxed]
     pub async fn close_root(&self, host: &EnsembleName) -> Result<()> {
         let tree = self.znodes.open_shared_tree(host).await?;
         tree.write(&tree.closing_writes().await?).await

@@ -23,7 +23,7 @@ use tracing::warn;
 use uuid::Uuid;
 
 use super::{TenantService, blocked};
-use crate::{claim::renew_until_lost, znodes::chroot::SharedTree};
+use crate::{boxed, claim::renew_until_lost, znodes::chroot::SharedTree};
 
 const CLAIM_MS: i64 = 15_000;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(8);
@@ -44,6 +44,7 @@ type StepResult = Result<(), (TenantFailure, Error)>;
 impl TenantService {
     /// Claims a tenant, makes its open change, and records the result. Does nothing if another
     /// replica has it.
+    #[boxed]
     pub async fn run_change(&self, uid: &Uid) -> Result<()> {
         let (id, now) = (Uuid::now_v7(), self.clock.now());
         let Some(stored) = self.store.claim_tenant(uid, id, now, now.plus_ms(CLAIM_MS)).await?

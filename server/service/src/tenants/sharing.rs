@@ -20,10 +20,14 @@ use menagerie_view::tenants::{Offer, SharingForm, SharingPage};
 use serde_json::json;
 
 use super::{TenantService, blocked, isolation::weak_release, logins};
-use crate::znodes::{chroot::SharedTree, invalid};
+use crate::{
+    boxed,
+    znodes::{chroot::SharedTree, invalid},
+};
 
 impl TenantService {
     /// Lists the ensembles on which the caller can create a tenant.
+    #[boxed]
     pub async fn list_offers(&self, cx: &RequestContext) -> Result<Vec<Offer>> {
         let own = cx.rights().scopes(Verb::Create);
         let mut offers = Vec::new();
@@ -54,6 +58,7 @@ impl TenantService {
         Ok(offers)
     }
 
+    #[boxed]
     pub async fn get_sharing(
         &self,
         cx: &RequestContext,
@@ -110,6 +115,7 @@ impl TenantService {
     }
 
     /// Saves the terms. Existing tenants stay as they are, and the logins follow with a refill.
+    #[boxed]
     pub async fn save_sharing(
         &self,
         cx: &RequestContext,

@@ -16,6 +16,7 @@ use menagerie_model::{
 use menagerie_view::timeline::{OVERVIEW_METRICS, PathSeries, TimelineQuery, range::CHART_POINTS};
 
 use super::TimelineService;
+use crate::boxed;
 
 /// The paths that are charted, and those that are read to choose them.
 const MAX_CHARTED_PATHS: usize = 5;
@@ -23,6 +24,7 @@ const MAX_READ_PATHS: i64 = 20;
 
 impl TimelineService {
     /// Returns the last hour of the overview's metrics, or `None` if Postgres is unavailable.
+    #[boxed]
     pub async fn get_overview_series(
         &self,
         cx: &RequestContext,
@@ -44,6 +46,7 @@ impl TimelineService {
     }
 
     /// Returns the metrics of the members, and of the busiest paths.
+    #[boxed]
     pub async fn get_series(
         &self,
         cx: &RequestContext,

@@ -9,9 +9,11 @@ use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
 use tokio::time::timeout;
 
 use super::{DATABASE_TIMEOUT, ZnodeService, parse_path};
+use crate::boxed;
 
 impl ZnodeService {
     /// Sets a bookmark, or removes it.
+    #[boxed]
     pub async fn bookmark_znode(
         &self,
         cx: &RequestContext,

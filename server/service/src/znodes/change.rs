@@ -53,6 +53,7 @@ use menagerie_zookeeper::{
 use serde_json::Value;
 
 use super::{ZnodeAccessError, ZnodeService, counters};
+use crate::boxed;
 
 pub(super) use prepare::quota_writes;
 pub use prepare::{is_client_znode, is_forbidden};
@@ -94,12 +95,13 @@ pub struct AppliedChange {
 
 impl ZnodeService {
     /// Authorises, checks and applies a change, or files a request for it.
-    pub async fn change_znode(
-        &self,
+    #[boxed]
+    pub async fn change_znode<'a>(
+        &'a self,
         cx: &RequestContext,
         name: &EnsembleName,
         change: &ZnodeChange,
-        confirmation: Confirmation<'_>,
+        confirmation: Confirmation<'a>,
     ) -> Result<Submitted<AppliedChange>> {
         for (verb, path) in change.required_verbs() {
             cx.authorize_at(verb, name, path)?;

@@ -26,7 +26,7 @@ use super::{
     Export, MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService, change::quota_writes,
     join_limited,
 };
-use crate::sessions::global_rights;
+use crate::{boxed, sessions::global_rights};
 
 const ANY_VERSION: i32 = -1;
 
@@ -76,6 +76,7 @@ impl ZnodeService {
 
 impl SharedTree {
     /// Returns `None` if the znode doesn't exist.
+    #[boxed]
     pub async fn acl(&self, path: &ZnodePath) -> Result<Option<Vec<Acl>>> {
         match self.session.acl(path).await {
             Err(ReadError::NoNode) => Ok(None),
@@ -84,6 +85,7 @@ impl SharedTree {
     }
 
     /// Returns whether a chroot has neither children nor data, or doesn't exist.
+    #[boxed]
     pub async fn is_empty(&self, chroot: &ZnodePath) -> Result<bool> {
         match self.session.stat(chroot).await {
             Ok(stat) => Ok(stat.num_children == 0 && stat.data_length <= 0),
@@ -94,11 +96,13 @@ impl SharedTree {
 
     /// Returns whether a chroot has `/zookeeper`. Exports leave that out, as they do for an
     /// ensemble.
+    #[boxed]
     pub async fn has_reserved_znodes(&self, chroot: &ZnodePath) -> Result<bool> {
         Ok(self.acl(&chroot.child("zookeeper")).await?.is_some())
     }
 
     /// Measures a subtree. Returns `None` if it doesn't exist.
+    #[boxed]
     pub async fn measure(&self, path: &ZnodePath, now: Timestamp) -> Result<Option<TenantQuota>> {
         match self.session.usage(path, now).await {
             Ok((usage, _)) => {
@@ -111,6 +115,7 @@ impl SharedTree {
 
     /// Returns whether a chroot could get a quota: none is above or below it, and it isn't
     /// ephemeral.
+    #[boxed]
     pub async fn can_have_quota(&self, chroot: &ZnodePath, quota: TenantQuota) -> Result<bool> {
         let stats = self
             .session
@@ -128,6 +133,7 @@ impl SharedTree {
 
     /// Returns the writes that give a tenant its chroot and its quota. The ACL of a chroot that
     /// exists is the tenant's own business.
+    #[boxed]
     pub async fn missing_writes(&self, tenant: &Tenant) -> Result<Vec<Write>> {
         let chroot = &tenant.chroot;
         let mut writes = Vec::new();
@@ -176,6 +182,7 @@ impl SharedTree {
         Ok(writes)
     }
 
+    #[boxed]
     pub async fn write(&self, writes: &[Write]) -> Result<()> {
         self.session
             .write(writes, &mut Vec::new())
@@ -185,6 +192,7 @@ impl SharedTree {
 
     /// Adds the tenant to the ACL of its chroot, and of each persistent znode below that would
     /// refuse it something. Others keep their access.
+    #[boxed]
     pub async fn grant_existing_znodes(&self, tenant: &Tenant) -> Result<()> {
         let entry = tenant.acl_entry();
         let everyone = Acl { scheme: "world".into(), id: "anyone".into(), ..entry.clone() };

@@ -27,6 +27,7 @@ use super::{
     ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes,
     change::blocked, is_client_znode, is_digest_hidden, mask_digests, parse_cursor, parse_path,
 };
+use crate::boxed;
 
 /// The limits for one page of a comparison: time spent and differences found.
 pub(super) const PAGE_TIME_LIMIT: Duration = Duration::from_secs(5);
@@ -46,6 +47,7 @@ struct TreeCursor {
 
 impl ZnodeService {
     /// Returns the next page of a comparison. Ignores ephemeral znodes and ACLs.
+    #[boxed]
     pub async fn compare_znodes(
         &self,
         cx: &RequestContext,
@@ -95,6 +97,7 @@ impl ZnodeService {
 
     /// Copies the selected znodes from the source tree to the target tree, overwriting existing
     /// data.
+    #[boxed]
     pub async fn copy_compared_znodes(
         &self,
         cx: &RequestContext,

@@ -18,6 +18,7 @@ use super::{
     ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService,
     compare::{MAX_ROWS, PAGE_TIME_LIMIT, is_compared},
 };
+use crate::boxed;
 
 impl ZnodeService {
     /// Returns the first differences between a file and the ensemble, and whether that list is
@@ -25,6 +26,7 @@ impl ZnodeService {
     ///
     /// Paths are absolute, and the file is the source side. The compared tree is rooted at the
     /// file's first znode.
+    #[boxed]
     pub async fn compare_file(
         &self,
         cx: &RequestContext,
@@ -55,6 +57,7 @@ impl ZnodeService {
 
     /// Writes the file's data to the selected znodes. Creates missing parents and leaves existing
     /// ones unchanged.
+    #[boxed]
     pub async fn import_selected(
         &self,
         cx: &RequestContext,

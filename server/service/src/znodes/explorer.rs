@@ -27,6 +27,7 @@ use super::{
     DEEP_PATH_LEVELS, ZnodeAccessError, ZnodeService, child_table, first_readable, levels,
     parse_path,
 };
+use crate::boxed;
 
 const WINDOW_ROWS: usize = CHILDREN_PAGE_SIZE as usize;
 /// The rows of a window that precede the requested one. Most follow it, because a page asks for the
@@ -41,6 +42,7 @@ impl ZnodeService {
     ///
     /// Browsing starts at the root, so a user who may read only some subtrees is taken to the first
     /// of them.
+    #[boxed]
     pub async fn explore_znode(
         &self,
         cx: &RequestContext,
@@ -74,6 +76,7 @@ impl ZnodeService {
     /// empty.
     ///
     /// Unless `is_exact`, the names of a very large parent may be some seconds old.
+    #[boxed]
     pub async fn list_znode_branches(
         &self,
         cx: &RequestContext,

@@ -21,7 +21,10 @@ use super::{
     batch::{Batch, ExportLines, Record, read_batch},
     is_digest_hidden, parse_cursor, parse_path,
 };
-use crate::sessions::{BACKUP_ROLES, global_rights};
+use crate::{
+    boxed,
+    sessions::{BACKUP_ROLES, global_rights},
+};
 
 /// Five attempts for each batch.
 const READ_BACKOFF: ConstantBuilder =
@@ -52,6 +55,7 @@ pub struct Export {
 
 impl ZnodeService {
     /// Starts an export at `from`, or resumes one after the path `after`.
+    #[boxed]
     pub async fn export_znodes(
         &self,
         cx: &RequestContext,
@@ -79,6 +83,7 @@ impl ZnodeService {
 
     /// Reads an export for a limited time, and returns what stops it. A browser shows no reason for
     /// a download that breaks off.
+    #[boxed]
     pub async fn check_export(
         &self,
         cx: &RequestContext,
@@ -117,6 +122,7 @@ impl Export {
     ///
     /// Checks the read permission on every call. Digests are masked unless the user could change
     /// them.
+    #[boxed]
     pub async fn next(
         &mut self,
         service: &ZnodeService,
@@ -131,6 +137,7 @@ impl Export {
     }
 
     /// Like [`Self::next`], but returns one or more lines of the export's file.
+    #[boxed]
     pub async fn next_lines(
         &mut self,
         service: &ZnodeService,

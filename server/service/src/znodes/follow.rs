@@ -16,6 +16,7 @@ use menagerie_zookeeper::{
 };
 
 use super::{ZnodeAccessError, ZnodeService, first_readable, levels, parse_path};
+use crate::boxed;
 
 /// The maximum number of watched rows per page. Rows nearest to the selected znode come first.
 const MAX_WATCHED_ROWS: usize = 600;
@@ -44,6 +45,7 @@ impl ZnodeService {
     }
 
     /// Returns the current state of the selected znode and the changes to the rows around it.
+    #[boxed]
     pub async fn poll_znode(
         &self,
         cx: &RequestContext,

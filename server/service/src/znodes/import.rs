@@ -37,6 +37,7 @@ use super::{
     change::{ChangeRecord, blocked, invalid, is_client_znode, is_forbidden},
     counters, versions,
 };
+use crate::boxed;
 
 /// The maximum size of a file imported through the web UI.
 pub const MAX_IMPORT_FILE_BYTES: usize = 2_000_000;
@@ -88,6 +89,7 @@ impl ZnodeService {
     }
 
     /// Returns what the policies say about an import.
+    #[boxed]
     pub async fn import_decision(
         &self,
         cx: &RequestContext,
@@ -111,12 +113,13 @@ impl ZnodeService {
     }
 
     /// Creates missing znodes. A dry run never files a request.
-    pub async fn import_znodes(
-        &self,
+    #[boxed]
+    pub async fn import_znodes<'a>(
+        &'a self,
         cx: &RequestContext,
         name: &EnsembleName,
         records: Vec<Record>,
-        options: ImportOptions<'_>,
+        options: ImportOptions<'a>,
     ) -> Result<Submitted<ImportSummary>> {
         cx.authorize(Verb::ZnodeWrite, name)?;
         for record in &records {
@@ -267,6 +270,7 @@ impl ZnodeService {
 
     /// Advances the counters of znodes that earlier imports created. Their children must already
     /// exist, or the counters end up too high.
+    #[boxed]
     pub async fn import_counters(
         &self,
         cx: &RequestContext,

@@ -39,6 +39,7 @@ pub(crate) use self::{
     known_acls::{Checksums, KnownAcls},
 };
 use super::{ZnodeAccessError, ZnodeService, is_client_znode};
+use crate::boxed;
 
 /// What one step of a counter adds to the transaction log, beside twice its parent's path: a
 /// creation and a deletion of a child.
@@ -135,11 +136,13 @@ impl ZnodeService {
 
 impl Tree {
     /// Fails if an ACL hides a znode, because its changes would go unnoticed.
+    #[boxed]
     pub async fn mark(&self) -> Result<Mark> {
         self.mark_with(None).await
     }
 
     /// Works like [`Self::mark`], and adds each znode below the root to `checksums`.
+    #[boxed]
     pub async fn mark_with(&self, mut checksums: Option<&mut Checksums>) -> Result<Mark> {
         let root = ZnodePath::root();
         let mut mark = Mark {
@@ -191,6 +194,7 @@ impl Tree {
     ///
     /// It reads to the end even without one, or the rehearsal of a source in use would take less
     /// time than the stop.
+    #[boxed]
     pub async fn compare(
         &self,
         target: &Self,

@@ -13,7 +13,7 @@ use menagerie_model::{
 use menagerie_view::znodes::reason::ReasonPrompt;
 
 use super::ZnodeService;
-use crate::input::validate_reason;
+use crate::{boxed, input::validate_reason};
 
 /// An older reason is probably that of another task.
 const REMEMBERED_MS: i64 = HOUR;
@@ -44,6 +44,7 @@ impl ZnodeService {
 
     /// Returns how a form asks for the reason. A change that becomes a request needs one, because
     /// the approver reads it.
+    #[boxed]
     pub async fn reason_prompt(
         &self,
         cx: &RequestContext,

@@ -35,7 +35,10 @@ use super::{
     change::{ChangeRecord, quota_writes},
     join_limited, versions,
 };
-use crate::sessions::{BACKUP_ROLES, Login, global_rights};
+use crate::{
+    boxed,
+    sessions::{BACKUP_ROLES, Login, global_rights},
+};
 
 const RESTORE_USER: &str = "menagerie-restore";
 /// The maximum total number of steps by which a restore advances sequence counters.
@@ -55,6 +58,7 @@ pub struct RestoreTarget<'a> {
 
 impl<'a> RestoreTarget<'a> {
     /// Connects with the credentials used for backups.
+    #[boxed]
     pub async fn open(
         service: &'a ZnodeService,
         cx: &'a RequestContext,
@@ -103,6 +107,7 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Fails if the record exceeds the ensemble's `jute.maxbuffer`.
+    #[boxed]
     pub async fn check_size(&self, record: Record) -> Result<()> {
         self.service
             .check_sizes(self.name, &self.session().await?, &[to_create_write(record)])
@@ -111,6 +116,7 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Fails if the servers don't know the entry's scheme.
+    #[boxed]
     pub async fn check_scheme(&self, path: &ZnodePath, entry: &Acl) -> Result<()> {
         if self.session().await?.accepts_acl(entry).await.map_err(|error| self.map_error(error))? {
             return Ok(());
@@ -122,6 +128,7 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Creates the znodes that are missing, and returns how many.
+    #[boxed]
     pub async fn create(&mut self, records: Vec<Record>, has_counters: bool) -> Result<u64> {
         let session = self.session().await?;
         let is_missing = self
@@ -161,6 +168,7 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Advances a record's counter if it is behind. Returns whether it has caught up.
+    #[boxed]
     pub async fn advance_counter(&mut self, record: &Record) -> Result<bool> {
         let Some(counter) = record.counter() else { return Ok(true) };
         // Limit the steps per parent, so that progress is reported often.
@@ -176,6 +184,7 @@ impl<'a> RestoreTarget<'a> {
 
     /// Raises the record's own version, or that of its ClickHouse table if it is a replica's. Older
     /// backups have only the latter.
+    #[boxed]
     pub async fn raise_version(&self, record: &Record) -> Result<()> {
         let own = record.version.map(|version| (record.path.clone(), version));
         let Some((path, version @ 1..)) =
@@ -187,6 +196,7 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Returns how many znodes have the same data as their records.
+    #[boxed]
     pub async fn count_matching(&self, records: &[Record]) -> Result<u64> {
         let is_same = |record: &Record, response| {
             matches!(
@@ -199,6 +209,7 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Sets the original ACL on the znodes that still admit the restore's login.
+    #[boxed]
     pub async fn set_final_acls(&self, mut records: Vec<Record>, has_counters: bool) -> Result<()> {
         records.retain(|record| self.needs_login(record, has_counters));
         let session = self.session().await?;
@@ -218,6 +229,7 @@ impl<'a> RestoreTarget<'a> {
     }
 
     /// Sets a quota, unless its znode is missing.
+    #[boxed]
     pub async fn set_quota(&self, saved: &SavedQuota) -> Result<()> {
         let session = self.session().await?;
         match session.stat(&saved.path).await {
@@ -234,6 +246,7 @@ impl<'a> RestoreTarget<'a> {
 
     /// Gives the root this ACL, unless it has been restricted already: a restore must not open it.
     /// Returns whether it was changed.
+    #[boxed]
     pub async fn restrict_root(&self, acl: Vec<Acl>) -> Result<bool> {
         let session = self.session().await?;
         let path = ZnodePath::root();

@@ -16,6 +16,7 @@ use regex::bytes::{Regex, RegexBuilder};
 use tokio::time::Instant;
 
 use super::{ZnodeAccessError, ZnodeService, parse_cursor, parse_path};
+use crate::boxed;
 
 const PAGE_TIME_LIMIT: Duration = Duration::from_secs(1);
 const MAX_HITS_PER_PAGE: usize = 100;
@@ -31,6 +32,7 @@ impl ZnodeService {
     ///
     /// Only the first page includes the total number of znodes, because ZooKeeper scans every path
     /// to count them.
+    #[boxed]
     pub async fn open_search(
         &self,
         cx: &RequestContext,
@@ -46,6 +48,7 @@ impl ZnodeService {
     }
 
     /// Returns the next page of results. An empty search text finds nothing.
+    #[boxed]
     pub async fn find_znodes(
         &self,
         cx: &RequestContext,

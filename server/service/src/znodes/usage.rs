@@ -15,7 +15,7 @@ use menagerie_zookeeper::session::Session;
 use tokio::time::timeout;
 
 use super::{DATABASE_TIMEOUT, ZnodeAccessError, ZnodeService, first_readable, parse_path};
-use crate::sessions::global_rights;
+use crate::{boxed, sessions::global_rights};
 
 /// The number of levels along the largest branch that are measured daily.
 const DAILY_LEVELS: usize = 3;
@@ -26,6 +26,7 @@ const READER_ROLES: [&[Role]; 4] =
 impl ZnodeService {
     /// Measures a tree now. Omits the comparison with an earlier measurement if Postgres is
     /// unavailable.
+    #[boxed]
     pub async fn znode_usage(
         &self,
         cx: &RequestContext,
@@ -56,6 +57,7 @@ impl ZnodeService {
 
     /// Measures an ensemble's root and the levels along its largest branch, skipping those already
     /// measured today.
+    #[boxed]
     pub async fn measure_daily(&self, name: &EnsembleName) -> Result<()> {
         let mut result =
             Err(ZnodeAccessError::Denied(ZnodePath::root()).into_error(name, &ZnodePath::root()));

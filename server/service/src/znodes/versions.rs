@@ -18,6 +18,7 @@ use menagerie_zookeeper::{
 };
 
 use super::change::blocked;
+use crate::boxed;
 
 /// The most that one request writes to raise versions. Each step repeats the znode's data.
 const MAX_REQUEST_BYTES: usize = 256 << 20;
@@ -67,6 +68,7 @@ pub fn find_expected<'a>(
 
 /// Returns the highest version that the existing replicas of a table expect, or `None` if it has
 /// none.
+#[boxed]
 pub async fn read_expected(
     session: &Session,
     metadata: &ZnodePath,
@@ -122,6 +124,7 @@ pub fn check(writes: &[Write]) -> Result<()> {
 
 /// Writes a znode's data again until it has at least this version. Does nothing if the znode is
 /// missing.
+#[boxed]
 pub async fn raise(session: &Session, path: &ZnodePath, version: i32) -> Result<()> {
     let failed = || blocked(path, ZnodeBlocker::VersionBehind { version });
     let (data, stat) = match session.data_and_stat(path).await {

@@ -15,10 +15,11 @@ use tower_sessions::session::Id;
 use uuid::Uuid;
 
 use super::{Accounts, User, Visitor, web_session};
-use crate::access::secret;
+use crate::{access::secret, boxed};
 
 impl Accounts {
     /// Reloads the access cache if its revision has changed.
+    #[boxed]
     pub async fn refresh(&self) -> Result<()> {
         let revision = self.store.access_revision().await?;
         if self.cache.borrow().revision != revision {
@@ -69,6 +70,7 @@ impl Accounts {
 
     /// Authenticates a web session. An uncached account has no permissions, so a miss refreshes the
     /// cache without waiting for the background task.
+    #[boxed]
     pub async fn authenticate_session(
         &self,
         user: User,
@@ -89,6 +91,7 @@ impl Accounts {
     }
 
     /// Authenticates an API token, including one that was only just created.
+    #[boxed]
     pub async fn authenticate_token(
         &self,
         secret: &str,
@@ -167,6 +170,7 @@ impl Accounts {
 
     /// Returns whether a caller's session or token is still valid. Streams check this after every
     /// access change.
+    #[boxed]
     pub async fn is_still_authenticated(&self, cx: &RequestContext) -> bool {
         let is_known = self.cache.borrow().accounts.contains_key(&cx.account());
         is_known
@@ -180,6 +184,7 @@ impl Accounts {
     }
 
     /// Writes the buffered last-use times of accounts and tokens to Postgres.
+    #[boxed]
     pub async fn flush_activity(&self) -> Result<()> {
         let activity = self.activity.take();
         let Some(last) = activity.accounts.values().max().copied() else { return Ok(()) };

@@ -17,7 +17,10 @@ use serde_json::json;
 use tracing::info;
 
 use super::{Accounts, User, Visitor, sign_in_intent};
-use crate::access::{secret, validate};
+use crate::{
+    access::{secret, validate},
+    boxed,
+};
 
 /// The lifetime of a link that creates the first administrator. A restart issues a new link.
 const SETUP_LINK_TTL_MS: i64 = 86_400_000;
@@ -26,6 +29,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 impl Accounts {
     /// Creates the first administrator if no account exists. Idempotent.
+    #[boxed]
     pub async fn ensure_first_admin(&self, config: &FirstAdminConfig) -> Result<()> {
         if self.store.has_accounts().await? {
             return self.refresh().await;
@@ -43,6 +47,7 @@ impl Accounts {
 
     /// Stores a link for creating the first administrator, and returns its secret. Returns `None`
     /// if an account exists.
+    #[boxed]
     pub async fn create_setup_link(&self) -> Result<Option<String>> {
         self.refresh().await?;
         if self.store.has_accounts().await? {
@@ -59,6 +64,7 @@ impl Accounts {
     }
 
     /// Creates the first administrator through a setup link. They then sign in as usual.
+    #[boxed]
     pub async fn redeem_setup_link(
         &self,
         visitor: &Visitor,
@@ -88,6 +94,7 @@ impl Accounts {
 
     /// Creates a one-time secret that signs in as the first administrator, in single-user mode.
     /// Waits until that account exists.
+    #[boxed]
     pub async fn create_sign_in_secret(&self) -> String {
         while !self.is_loaded() || self.cache.borrow().accounts.is_empty() {
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -98,6 +105,7 @@ impl Accounts {
     }
 
     /// Signs in with a secret from [`Self::create_sign_in_secret`].
+    #[boxed]
     pub async fn sign_in_with_secret(&self, visitor: &Visitor, secret: &str) -> Result<User> {
         let is_valid =
             self.sign_in_secret.lock().take_if(|hash| *hash == secret::sha256(secret)).is_some();

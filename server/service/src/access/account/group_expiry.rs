@@ -10,6 +10,7 @@ use menagerie_store::GroupMember;
 use uuid::Uuid;
 
 use super::Accounts;
+use crate::boxed;
 
 impl Accounts {
     /// Returns how long groups count after the provider has confirmed them, which outlasts one
@@ -42,6 +43,7 @@ impl Accounts {
 
     /// Lists the tokens that still have roles from groups only because their validity counts from
     /// the upgrade.
+    #[boxed]
     pub async fn tokens_expiring_after_upgrade(&self) -> Result<Vec<TokenRow>> {
         let members = self.store.group_members_with_tokens(None, self.clock.now()).await?;
         let mut tokens = Vec::new();

@@ -19,6 +19,7 @@ use tower_sessions::session::Id;
 use tracing::{info, warn};
 
 use super::{Accounts, User, Visitor, sign_in_intent, web_session::storage_key};
+use crate::boxed;
 
 /// The time that a replica has to renew a session it has claimed. After that another replica tries.
 const RENEWAL_CLAIM_MS: i64 = 60_000;
@@ -53,12 +54,14 @@ impl Accounts {
 
     /// Starts a sign-in. Returns the provider's URL and the cookie that the browser holds until the
     /// callback.
+    #[boxed]
     pub async fn begin_oidc_sign_in(&self, next: &str) -> Result<(String, String)> {
         self.provider()?.start_sign_in(next).await.map_err(map_error)
     }
 
     /// Handles the provider's callback. Audits the refusal of a disabled account, but not refusals
     /// by the provider.
+    #[boxed]
     pub async fn finish_oidc_sign_in(
         &self,
         visitor: &Visitor,
@@ -91,6 +94,7 @@ impl Accounts {
     }
 
     /// Stores the tokens needed to renew and end the new web session.
+    #[boxed]
     pub async fn save_oidc_session(&self, id: &Id, sign_in: &OidcSignIn) -> Result<()> {
         let renew_at = sign_in.is_renewable.then(|| self.next_renewal());
         Ok(self
@@ -103,6 +107,7 @@ impl Accounts {
     /// provider.
     ///
     /// Returns `None` if the session didn't come from OIDC, or if Postgres is unavailable.
+    #[boxed]
     pub async fn revoke_oidc_session(&self, id: &Id) -> Option<String> {
         let oidc = self.oidc()?;
         oidc.sign_out(
@@ -117,6 +122,7 @@ impl Accounts {
 
     /// Renews every session that is due. Ends those whose user the provider no longer knows. An
     /// unreachable provider ends no session.
+    #[boxed]
     pub async fn renew_oidc_sessions(&self) -> Result<()> {
         let Some((oidc, groups_valid_ms)) = self.oidc().zip(self.groups_valid_ms()) else {
             return Ok(());

@@ -18,7 +18,7 @@ use menagerie_planner::adopt::{self, AdoptionInputs};
 use menagerie_zookeeper::config::read_committed;
 
 use super::dry_run_guard;
-use crate::actions::ActionService;
+use crate::{actions::ActionService, boxed};
 
 impl ActionService {
     pub(super) async fn adoption_inputs(
@@ -104,6 +104,7 @@ impl ActionService {
     }
 
     /// Calls [`Cluster::convert`] with what the members report now.
+    #[boxed]
     pub async fn convert(
         &self,
         cluster: &Cluster,

@@ -13,12 +13,13 @@ use menagerie_model::{
 use menagerie_planner::expand_volumes::{self, ExpansionInputs, TemplateState};
 use menagerie_view::actions::expand_volumes::{ExpandForm, ExpandPage};
 
-use crate::actions::ActionService;
+use crate::{actions::ActionService, boxed};
 
 const ACTION: ActionKind = ActionKind::ExpandVolumes;
 
 impl ActionService {
     /// Loads the form. For a review, adds its error or its plan.
+    #[boxed]
     pub async fn get_expand_volumes(
         &self,
         cx: &RequestContext,

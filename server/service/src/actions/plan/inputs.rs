@@ -30,7 +30,7 @@ use menagerie_planner::{
     security::SecurityInputs,
 };
 
-use crate::actions::ActionService;
+use crate::{actions::ActionService, boxed};
 
 /// The number of operations searched for the latest settings change.
 const MAX_SEARCHED_OPERATIONS: u32 = 20;
@@ -193,6 +193,7 @@ impl ActionService {
 
     /// Returns the current UIDs of a member's claims, whether its node is lost, and how its data
     /// could be kept.
+    #[boxed]
     pub async fn member_resources(
         &self,
         name: &EnsembleName,

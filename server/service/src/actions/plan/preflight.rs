@@ -20,7 +20,7 @@ use menagerie_model::{
 use menagerie_planner::{preflight, restart};
 
 use super::inputs::PlanInputs;
-use crate::actions::ActionService;
+use crate::{actions::ActionService, boxed};
 
 impl ActionService {
     /// Adds guards for whatever would stop the pods from being recreated, and diffs for how they
@@ -146,6 +146,7 @@ impl ActionService {
     }
 
     /// Returns what would stop one pod from being recreated. Call this just before deleting it.
+    #[boxed]
     pub async fn preflight_blocker(
         &self,
         observed: &ObservedEnsemble,
@@ -161,6 +162,7 @@ impl ActionService {
     }
 
     /// Reads what the pods would be recreated from, and what could prevent it.
+    #[boxed]
     pub async fn run_preflight(
         &self,
         observed: &ObservedEnsemble,

@@ -20,6 +20,7 @@ use menagerie_view::{
 use super::inputs::ignore_refusal;
 use crate::{
     actions::ActionService,
+    boxed,
     input::time::{bad_parameter, parse_time},
 };
 
@@ -28,6 +29,7 @@ const ACTION: ActionKind = ActionKind::Restore;
 impl ActionService {
     /// Loads the form with the times that can be restored. For a review, adds its error or its
     /// plan.
+    #[boxed]
     pub async fn get_restore(
         &self,
         cx: &RequestContext,
@@ -104,6 +106,7 @@ impl ActionService {
     }
 
     /// Reads the settings that the members of one of Menagerie's own ensembles start with.
+    #[boxed]
     pub async fn own_settings(&self, name: &EnsembleName) -> Result<SettingValues> {
         let Some(object) = SettingsObject::for_ensemble(
             &*self.lookup.status_of(name)?,

@@ -10,10 +10,14 @@ use menagerie_view::actions::security::{PlatformLogin, SecurityOverview};
 use menagerie_zookeeper::login;
 use secrecy::SecretString;
 
-use crate::actions::{ActionService, plan::dry_run_guard};
+use crate::{
+    actions::{ActionService, plan::dry_run_guard},
+    boxed,
+};
 
 impl ActionService {
     /// Tries the login on every serving member, and returns the pods that accept it.
+    #[boxed]
     pub async fn pods_accepting(
         &self,
         name: &EnsembleName,

@@ -18,7 +18,7 @@ use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::watch;
 
 use super::ReceiverSecrets;
-use crate::alerts::AlertService;
+use crate::{alerts::AlertService, boxed};
 
 pub struct ReceiverCache {
     current: watch::Sender<Arc<Receivers>>,
@@ -140,6 +140,7 @@ impl ReceiverEntry {
 impl AlertService {
     /// Reloads the console receivers and the allowed hosts. A receiver from the file hides a
     /// console receiver of its name.
+    #[boxed]
     pub async fn refresh_receivers(&self) -> Result<Arc<Receivers>> {
         let hosts: Arc<[AllowedHost]> = self.store.allowed_hosts().await?.into();
         let mut stored = self.store.receivers().await?;

@@ -27,6 +27,7 @@ use super::{
 };
 use crate::{
     alerts::{AlertService, parse_configurable_scope},
+    boxed,
     input::invalid,
 };
 
@@ -45,6 +46,7 @@ struct PreparedSave {
 
 impl AlertService {
     /// Adds or replaces a receiver. Saving what is already stored writes nothing.
+    #[boxed]
     pub async fn save_receiver(
         &self,
         cx: &RequestContext,
@@ -70,6 +72,7 @@ impl AlertService {
     }
 
     /// Runs every check of [`Self::save_receiver`], and writes nothing.
+    #[boxed]
     pub async fn preview_receiver(
         &self,
         cx: &RequestContext,
@@ -158,6 +161,7 @@ impl AlertService {
     }
 
     /// Removes a receiver. Its undelivered events are dropped.
+    #[boxed]
     pub async fn remove_receiver(&self, cx: &RequestContext, name: &str) -> Result<()> {
         let entry = self.find_receiver(cx, name).await?;
         let old = authorize_change(cx, &entry)?;

@@ -15,18 +15,21 @@ use serde_json::{Value, json};
 use super::form::rejected;
 use crate::{
     alerts::{AlertService, not_found},
+    boxed,
     input::invalid,
 };
 
 const MAX_HOSTS: u16 = 200;
 
 impl AlertService {
+    #[boxed]
     pub async fn list_allowed_hosts(&self, cx: &RequestContext) -> Result<Vec<AllowedHost>> {
         cx.authorize_somewhere(Verb::Configure)?;
         Ok(self.store.allowed_hosts().await?)
     }
 
     /// Allows a host, or changes whether it is internal. Idempotent.
+    #[boxed]
     pub async fn allow_host(&self, cx: &RequestContext, form: &HostForm) -> Result<AllowedHost> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         let pattern =
@@ -47,6 +50,7 @@ impl AlertService {
     }
 
     /// Removes a host. Its receivers stay, and their deliveries fail until it is allowed again.
+    #[boxed]
     pub async fn remove_host(&self, cx: &RequestContext, pattern: &str) -> Result<()> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         let pattern: HostPattern = pattern.parse().map_err(|_| not_found())?;

@@ -26,6 +26,7 @@ use tokio::sync::mpsc;
 use super::{blocking, past::in_time, point::read_error};
 use crate::{
     backups::BackupService,
+    boxed,
     znodes::{
         ZnodeAccessError,
         compare::{MAX_ROWS, is_selected},
@@ -42,6 +43,7 @@ type Batch = Vec<(ZnodePath, Option<Vec<u8>>)>;
 impl BackupService {
     /// Compares a subtree as it was with the live one. That ignores past ACLs, so it is audited and
     /// for administrators.
+    #[boxed]
     pub async fn compare_past_znodes(
         &self,
         cx: &RequestContext,

@@ -29,7 +29,10 @@ use super::{
     member::MemberFiles,
     upload_folder::UploadFolder,
 };
-use crate::backups::{BackupService, blocked};
+use crate::{
+    backups::{BackupService, blocked},
+    boxed,
+};
 
 /// Stands for the pod in a backup of uploaded files.
 pub(super) const UPLOAD_SOURCE: &str = "upload";
@@ -91,6 +94,7 @@ impl Failure {
 
 impl BackupService {
     /// Makes the backup that is due, unless another replica has.
+    #[boxed]
     pub async fn back_up_exactly_when_due(&self, name: &EnsembleName) -> Result<()> {
         let uid = self.lookup.status_of(name)?.uid.clone();
         let now = self.clock.now();
@@ -114,6 +118,7 @@ impl BackupService {
     }
 
     /// Starts an exact backup on request, and returns without waiting for it.
+    #[boxed]
     pub async fn back_up_exactly(
         &self,
         cx: &RequestContext,
@@ -172,6 +177,7 @@ impl BackupService {
 
     /// Backs up an ensemble whose data was just replaced. Its earlier backups and logs don't lead
     /// to that data.
+    #[boxed]
     pub async fn back_up_after_restore(&self, name: &EnsembleName) -> Result<()> {
         if self.has_exact_backups(name)
             && let Some(backup) = self.begin_exact_backup(name, BackupCause::Gap, None).await?

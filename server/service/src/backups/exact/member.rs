@@ -14,7 +14,7 @@ use tokio::{
 use tracing::debug;
 
 use super::blocking::Runtime;
-use crate::backups::BackupService;
+use crate::{backups::BackupService, boxed};
 
 const READ_BACKOFF: ConstantBuilder =
     ConstantBuilder::new().with_max_times(2).with_delay(Duration::from_secs(1));
@@ -32,6 +32,7 @@ pub struct MemberFiles {
 }
 
 impl MemberFiles {
+    #[boxed]
     pub async fn list(&self) -> io::Result<Vec<RemoteFile>> {
         let entries = self.container.list_files(&self.directories).await?;
         Ok(entries

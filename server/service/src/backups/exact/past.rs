@@ -33,6 +33,7 @@ use super::{
 };
 use crate::{
     backups::{BackupService, blocked, slots},
+    boxed,
     input::time::parse_time,
     znodes::{ZnodeAccessError, parse_path},
 };
@@ -48,6 +49,7 @@ const READ_TIMEOUT: Duration = Duration::from_secs(55);
 
 impl BackupService {
     /// Returns a znode as it was, and the writes to it before then.
+    #[boxed]
     pub async fn get_past_znode(
         &self,
         cx: &RequestContext,

@@ -35,7 +35,10 @@ use super::{
     member::MemberFiles,
     point::{StoredPoint, read_error},
 };
-use crate::backups::{BackupService, blocked};
+use crate::{
+    backups::{BackupService, blocked},
+    boxed,
+};
 
 /// How long a plan waits for a volume to be read.
 const INSPECTION_TIMEOUT: Duration = Duration::from_secs(20);
@@ -222,6 +225,7 @@ impl BackupService {
 
     /// Tests the store, replays the backup that will be needed, and checks that it fits. Returns
     /// evidence, and what its tree needs.
+    #[boxed]
     pub async fn verify_restore(
         &self,
         name: &EnsembleName,
@@ -284,6 +288,7 @@ impl BackupService {
     /// one.
     ///
     /// Takes a member that has diverged only if no other has data.
+    #[boxed]
     pub async fn save_before_restore(
         &self,
         name: &EnsembleName,
@@ -337,6 +342,7 @@ impl BackupService {
 
     /// Fails unless a recovery has data to rebuild from, with the last write that its plan has
     /// promised.
+    #[boxed]
     pub async fn check_recovery_source(
         &self,
         name: &EnsembleName,

@@ -31,6 +31,7 @@ use tracing::{debug, info};
 use self::ensemble::EnsembleScan;
 use crate::{
     backups::{BackupService, blocked, state_after},
+    boxed,
     input::time::bad_parameter,
 };
 
@@ -41,12 +42,14 @@ const LIST_BACKOFF: ConstantBuilder =
 
 impl BackupService {
     /// Lists the last scan of each scope, newest first.
+    #[boxed]
     pub async fn list_store_scans(&self, cx: &RequestContext) -> Result<Vec<StoreScan>> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         Ok(self.store.backup_scans().await?)
     }
 
     /// Starts a scan of a scope, or of everything for an empty one. Returns without waiting for it.
+    #[boxed]
     pub async fn scan_store(&self, cx: &RequestContext, scope: &str) -> Result<StoreScan> {
         cx.authorize_within(Verb::Admin, &Scope::Everything)?;
         self.archive()?;
@@ -74,6 +77,7 @@ impl BackupService {
 
     /// Scans everything if the store has exact backups and the database has none. Fails only if it
     /// should be called again.
+    #[boxed]
     pub async fn scan_store_for_new_database(&self) -> Result<()> {
         if self.config.backup.exact.ensembles.is_empty() || self.store.has_exact_backups().await? {
             return Ok(());

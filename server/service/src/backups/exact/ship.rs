@@ -18,7 +18,7 @@ use super::{
     member::MemberFiles,
     segment_key,
 };
-use crate::backups::BackupService;
+use crate::{backups::BackupService, boxed};
 
 /// Why a chain wasn't extended.
 struct Stall {
@@ -34,6 +34,7 @@ impl Stall {
 
 impl BackupService {
     /// Claims a chain whose next segment is due, other than those in `busy`.
+    #[boxed]
     pub async fn claim_due_logs(&self, busy: &[i64]) -> Result<Option<LogChain>> {
         let now = self.clock.now();
         Ok(self
@@ -46,6 +47,7 @@ impl BackupService {
             .await?)
     }
 
+    #[boxed]
     pub async fn ship_logs(&self, chain: &LogChain) -> Result<()> {
         let name = &chain.ensemble;
         // A replica that hasn't listed the cluster yet would take the ensemble for deleted.

@@ -23,7 +23,7 @@ use super::{
     point::read_error,
     restore::{missing_space, own_files, require_space},
 };
-use crate::backups::BackupService;
+use crate::{backups::BackupService, boxed};
 
 /// Members that can't be asked may have held more elections.
 const EPOCH_MARGIN: u32 = 100;
@@ -60,6 +60,7 @@ impl VolumeWriter {
 
 impl BackupService {
     /// Puts the files on every held member's volume, and has the first member load them.
+    #[boxed]
     pub async fn stage_restore(
         &self,
         name: &EnsembleName,
@@ -156,6 +157,7 @@ impl BackupService {
     ///
     /// That needs no credential, and holds however soon clients have written. No staged snapshot
     /// has the zxid `staged` in its name.
+    #[boxed]
     pub async fn compare_restore(
         &self,
         name: &EnsembleName,

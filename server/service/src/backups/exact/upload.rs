@@ -42,6 +42,7 @@ use super::{
 };
 use crate::{
     backups::{BackupService, blocked},
+    boxed,
     input::time::parse_time,
 };
 
@@ -61,13 +62,15 @@ pub struct Upload {
 
 impl Upload {
     /// Adds a file, or skips it if `path` isn't that of a snapshot or a log.
-    pub async fn add_file(&mut self, path: &str, content: Content<'_>) -> Result<()> {
+    #[boxed]
+    pub async fn add_file<'a>(&'a mut self, path: &str, content: Content<'a>) -> Result<()> {
         let path = PathBuf::from(path.replace('\\', "/"));
         self.receive(content, move |spool, mut content| spool.add(&path, &mut content)).await
     }
 
     /// Adds the files of a tar archive, which may be gzipped.
-    pub async fn add_archive(&mut self, content: Content<'_>) -> Result<()> {
+    #[boxed]
+    pub async fn add_archive<'a>(&'a mut self, content: Content<'a>) -> Result<()> {
         self.receive(content, Spool::add_archive).await
     }
 
@@ -124,6 +127,7 @@ fn unwritable(error: io::Error) -> Error {
 
 impl BackupService {
     /// Prepares an upload for an ensemble. A replica takes one at a time.
+    #[boxed]
     pub async fn begin_upload(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Upload> {
         cx.authorize(Verb::Admin, name)?;
         self.lookup.status_of(name)?;
@@ -167,6 +171,7 @@ impl BackupService {
     }
 
     /// Starts the backup of the uploaded files, and returns without waiting for its verification.
+    #[boxed]
     pub async fn finish_upload(
         &self,
         cx: &RequestContext,
@@ -225,6 +230,7 @@ impl BackupService {
     }
 
     /// Deletes the uploaded backup of this time. Retention never does.
+    #[boxed]
     pub async fn delete_uploaded_backup(
         &self,
         cx: &RequestContext,

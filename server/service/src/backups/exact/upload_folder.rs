@@ -12,6 +12,8 @@ use std::{
 use menagerie_core::error::LogError;
 use tempfile::TempDir;
 
+use crate::boxed;
+
 const PREFIX: &str = "menagerie-upload-";
 
 /// A folder that is deleted when it is dropped.
@@ -39,6 +41,7 @@ impl UploadFolder {
 }
 
 /// Deletes the uploads of replicas that have crashed.
+#[boxed]
 pub async fn remove_abandoned_uploads() {
     let removal =
         async { tokio::task::spawn_blocking(|| remove_abandoned(&env::temp_dir())).await? };

@@ -35,7 +35,7 @@ use menagerie_view::{
 use serde_json::json;
 
 use self::analysis::{Progress, Subject};
-use crate::{backups::BackupService, input::time::bad_parameter, znodes::parse_path};
+use crate::{backups::BackupService, boxed, input::time::bad_parameter, znodes::parse_path};
 
 pub(super) use self::analysis::Analyses;
 
@@ -56,6 +56,7 @@ struct Figures {
 impl BackupService {
     /// Returns the writes at and below a path. While `read_until` is set, ask again with the same
     /// period.
+    #[boxed]
     pub async fn get_writes(
         &self,
         cx: &RequestContext,

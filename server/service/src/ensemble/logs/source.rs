@@ -12,6 +12,7 @@ use menagerie_view::ensemble::logs::LogPage;
 use menagerie_zookeeper::log::EntryParser;
 
 use super::filter::Filter;
+use crate::boxed;
 
 /// The number of trailing lines that usually fills a page.
 const INITIAL_TAIL_LINES: u32 = 1_000;
@@ -32,6 +33,7 @@ pub(super) struct Reader {
 }
 
 impl Source<'_> {
+    #[boxed]
     pub async fn open(&self, filter: &Filter, tail: u32) -> io::Result<Reader> {
         let Member { myid, pod, facts, .. } = self.member;
         let image = facts.as_ref().and_then(|facts| facts.image.as_deref());
@@ -46,6 +48,7 @@ impl Source<'_> {
     }
 
     /// Returns the newest matching entries, up to one more than a page holds.
+    #[boxed]
     pub async fn read_newest(&self, filter: &Filter) -> io::Result<Vec<LogEntry>> {
         let mut newest = VecDeque::new();
         for tail in [INITIAL_TAIL_LINES, 10 * INITIAL_TAIL_LINES, MAX_TAIL_LINES] {
@@ -69,6 +72,7 @@ impl Source<'_> {
 
 impl Reader {
     /// Returns the next matching entry.
+    #[boxed]
     pub async fn next(&mut self, filter: &Filter) -> io::Result<Option<LogEntry>> {
         while let Some(line) = self.lines.try_next().await? {
             self.lines_read += 1;

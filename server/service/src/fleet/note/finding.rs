@@ -21,6 +21,7 @@ use serde_json::json;
 
 use crate::{
     access::validate::days,
+    boxed,
     fleet::{FleetService, covers},
     input::validate_reason,
 };
@@ -80,6 +81,7 @@ impl FleetService {
     }
 
     /// Accepts one of an ensemble's current findings.
+    #[boxed]
     pub async fn accept_finding(
         &self,
         cx: &RequestContext,
@@ -119,6 +121,7 @@ impl FleetService {
     }
 
     /// Withdraws the acceptance of a finding.
+    #[boxed]
     pub async fn reopen_finding(
         &self,
         cx: &RequestContext,

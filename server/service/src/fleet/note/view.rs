@@ -14,7 +14,7 @@ use menagerie_store::StoredView;
 use menagerie_view::access::viewer::SavedView;
 use uuid::Uuid;
 
-use crate::{access::validate, fleet::FleetService, input::invalid};
+use crate::{access::validate, boxed, fleet::FleetService, input::invalid};
 
 /// The limit per account. Shared views are included in every page of every user who sees them.
 const MAX_VIEWS: u16 = 30;
@@ -50,6 +50,7 @@ impl FleetService {
         visible
     }
 
+    #[boxed]
     pub async fn save_view(
         &self,
         cx: &RequestContext,
@@ -78,6 +79,7 @@ impl FleetService {
     }
 
     /// Removes a view, for its owner or a global administrator.
+    #[boxed]
     pub async fn remove_view(&self, cx: &RequestContext, id: &str) -> Result<()> {
         let owner = (!cx.rights().may_everywhere(Verb::Admin)).then(|| cx.account());
         let id = Uuid::parse_str(id).map_err(|_| not_found())?;

@@ -22,7 +22,7 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use super::{authorize_form, refused};
-use crate::{admission::to_cause, requests::RequestService};
+use crate::{admission::to_cause, boxed, requests::RequestService};
 
 /// The number of ensembles planned at once. Each plan takes a database connection and several
 /// Kubernetes requests.
@@ -32,6 +32,7 @@ type PlannedItem = (EnsembleName, ItemPlan);
 
 impl RequestService {
     /// Plans a bulk change. The caller needs the action's verb on every ensemble.
+    #[boxed]
     pub async fn plan_bulk(&self, cx: &RequestContext, form: &BulkForm) -> Result<BulkPlan> {
         self.plan_spec(cx, &authorize_form(cx, form)?).await
     }

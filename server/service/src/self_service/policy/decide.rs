@@ -22,16 +22,18 @@ use menagerie_model::{
 use menagerie_store::{PolicyEntry, UnreadablePolicy};
 
 use super::unreadable_error;
-use crate::self_service::PolicyService;
+use crate::{boxed, self_service::PolicyService};
 
 impl PolicyService {
     /// Returns the policies that cover an ensemble, widest first. Fails if one is unreadable.
+    #[boxed]
     pub async fn covering_policies(&self, name: &EnsembleName) -> Result<Vec<Policy>> {
         self.enclosing_policies(&Scope::Ensemble(name.clone())).await
     }
 
     /// Returns the policies that apply throughout a scope, widest first. Fails if one is
     /// unreadable.
+    #[boxed]
     pub async fn enclosing_policies(&self, scope: &Scope) -> Result<Vec<Policy>> {
         all_readable(self.store.policies_of(&enclosing_scopes(scope)).await?)
             .map_err(unreadable_error)
@@ -39,6 +41,7 @@ impl PolicyService {
 
     /// Adds the decision to a plan that has no fingerprint yet. Without a policy, the plan stays as
     /// it is.
+    #[boxed]
     pub async fn apply_policies(&self, plan: &mut Plan) -> Result<()> {
         if let Some(decision) = self.decide_plan(plan).await? {
             plan.set_policy(decision);
@@ -115,6 +118,7 @@ impl PolicyService {
     }
 
     /// Decides on a change that has no plan. Returns `None` if no policy covers the ensemble.
+    #[boxed]
     pub async fn policy_decision(
         &self,
         name: &EnsembleName,
@@ -155,6 +159,7 @@ impl PolicyService {
     }
 
     /// Returns when a change could start, from `at` on.
+    #[boxed]
     pub async fn policy_timing(
         &self,
         name: &EnsembleName,

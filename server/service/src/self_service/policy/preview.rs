@@ -24,13 +24,14 @@ use super::{
     decide::{all_readable, checks_at},
     scope_of, unreadable_error,
 };
-use crate::self_service::PolicyService;
+use crate::{boxed, self_service::PolicyService};
 
 const REQUESTS_PER_QUERY: i64 = 200;
 
 impl PolicyService {
     /// Returns what [`Self::save_policy`] would change. It needs the same rights, which show
     /// everything in the scope.
+    #[boxed]
     pub async fn preview_policy(
         &self,
         cx: &RequestContext,

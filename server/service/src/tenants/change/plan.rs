@@ -20,11 +20,13 @@ use menagerie_view::tenants::{
 };
 
 use crate::{
+    boxed,
     tenants::{TenantService, blocked, logins, sharing::ensure_acls_hold},
     znodes::{invalid, is_client_znode},
 };
 
 impl TenantService {
+    #[boxed]
     pub async fn get_new_tenant_page(
         &self,
         cx: &RequestContext,
@@ -39,6 +41,7 @@ impl TenantService {
         Ok(NewTenantPage { offers: self.list_offers(cx).await?, plan, now: self.clock.now() })
     }
 
+    #[boxed]
     pub async fn plan_creation(
         &self,
         cx: &RequestContext,
@@ -63,6 +66,7 @@ impl TenantService {
         .await
     }
 
+    #[boxed]
     pub async fn plan_form(
         &self,
         cx: &RequestContext,

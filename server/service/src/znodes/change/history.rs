@@ -15,12 +15,13 @@ use super::{
     super::{DATABASE_TIMEOUT, parse_path},
     prepare,
 };
-use crate::znodes::ZnodeService;
+use crate::{boxed, znodes::ZnodeService};
 
 const MAX_LISTED_CHANGES: i64 = 10;
 
 impl ZnodeService {
     /// Lists the latest changes at and below a znode that are visible to the caller.
+    #[boxed]
     pub async fn list_znode_changes(
         &self,
         cx: &RequestContext,

@@ -36,13 +36,14 @@ use super::{
     clear::Selection,
     diff, editor, inverse, prepare,
 };
-use crate::znodes::ZnodeService;
+use crate::{boxed, znodes::ZnodeService};
 
 /// The maximum number of subtree paths in the preview.
 const MAX_PREVIEW_PATHS: usize = 20;
 
 impl ZnodeService {
     /// Loads the page. `refusal` is the error with which the submitted form was rejected.
+    #[boxed]
     pub async fn plan_znode_change(
         &self,
         cx: &RequestContext,

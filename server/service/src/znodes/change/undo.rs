@@ -24,7 +24,7 @@ use menagerie_zookeeper::{
 use serde_json::json;
 
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, submit::required_verb};
-use crate::{admission::Admission, znodes::ZnodeService};
+use crate::{admission::Admission, boxed, znodes::ZnodeService};
 
 /// How far the leader's clock may be ahead of Menagerie's.
 const CLOCK_SKEW_MS: i64 = 1_000;
@@ -34,6 +34,7 @@ impl ZnodeService {
     ///
     /// A delete in parts is undone as a whole, the last part first because it has the parents. A
     /// repeat continues an interrupted undo.
+    #[boxed]
     pub async fn undo_znode_change(
         &self,
         cx: &RequestContext,

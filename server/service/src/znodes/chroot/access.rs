@@ -10,6 +10,7 @@ use menagerie_zookeeper::znodes::{Walk, Write, quota};
 use zookeeper_client::Error as Cause;
 
 use super::{ANY_VERSION, SharedTree, ZnodeAcl, join_limited, read_acls};
+use crate::boxed;
 
 /// Clients can create znodes during a pass, which the next one finds.
 const MAX_PASSES: usize = 10;
@@ -20,6 +21,7 @@ type Rewrite<'a> = &'a (dyn Fn(&ZnodePath, Vec<Acl>) -> Vec<Acl> + Sync);
 impl SharedTree {
     /// Locks every client out of a chroot, beginning with its root. Once that succeeds, only the
     /// super-user can change anything there.
+    #[boxed]
     pub async fn freeze(&self, chroot: &ZnodePath) -> Result<()> {
         if self.rewrite_acls(chroot, &|_, acl| freeze_acl(acl)).await? {
             Ok(())
@@ -30,12 +32,14 @@ impl SharedTree {
         }
     }
 
+    #[boxed]
     pub async fn is_frozen(&self, chroot: &ZnodePath) -> Result<bool> {
         Ok(self.acl(chroot).await?.is_some_and(|acl| acl.iter().any(is_frozen)))
     }
 
     /// Undoes a whole or partial freeze. The root comes last, so that it still counts as frozen
     /// after an interruption.
+    #[boxed]
     pub async fn thaw(&self, chroot: &ZnodePath) -> Result<()> {
         if !self.is_frozen(chroot).await? {
             return Ok(());
@@ -54,6 +58,7 @@ impl SharedTree {
 
     /// Returns whether a persistent znode in a chroot admits clients without a login.
     /// [`Self::revoke`] wouldn't keep a tenant from it.
+    #[boxed]
     pub async fn is_open_to_any_login(&self, chroot: &ZnodePath) -> Result<bool> {
         let mut walk = Walk::new(chroot);
         while let Some(znodes) = read_acls(&self.session, &mut walk)
@@ -72,6 +77,7 @@ impl SharedTree {
 
     /// Takes every permission from a tenant's user. Its entries stay, so that no ACL becomes empty,
     /// and the chroot tells whose it was.
+    #[boxed]
     pub async fn revoke(&self, tenant: &Tenant) -> Result<()> {
         let revoked = Acl {
             read: false,

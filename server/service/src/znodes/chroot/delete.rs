@@ -5,12 +5,14 @@ use menagerie_model::znodes::ZnodePath;
 use menagerie_zookeeper::znodes::{Walk, Write, quota};
 
 use super::{ANY_VERSION, SharedTree, closed_acl, quota_paths};
+use crate::boxed;
 
 const DELETES_PER_BATCH: usize = 500;
 
 impl SharedTree {
     /// Deletes a chroot with its znodes and its quota. It is closed first, so that clients can't
     /// bring a deleted branch back.
+    #[boxed]
     pub async fn delete(&self, chroot: &ZnodePath) -> Result<()> {
         if self.acl(chroot).await?.is_some() {
             self.write(&[Write::Acl {
@@ -27,6 +29,7 @@ impl SharedTree {
 
     /// Deletes what earlier quotas have left below a chroot's. A client could put a larger quota
     /// there, which would take precedence.
+    #[boxed]
     pub async fn clear_below_quota(&self, chroot: &ZnodePath) -> Result<()> {
         self.delete_subtree(&quota::storage_path(chroot), &quota_paths(chroot)).await
     }

@@ -11,11 +11,12 @@ use menagerie_zookeeper::{
 };
 
 use super::{ANY_VERSION, SharedTree};
-use crate::znodes::is_client_znode;
+use crate::{boxed, znodes::is_client_znode};
 
 impl SharedTree {
     /// Checks the ACLs above a chroot, and that of the quotas. An ancestor that is missing will be
     /// created closed.
+    #[boxed]
     pub async fn check_acls(&self, chroot: &ZnodePath) -> Result<Vec<IsolationFact>> {
         let mut facts = Vec::new();
         for path in std::iter::successors(chroot.parent(), ZnodePath::parent) {
@@ -41,6 +42,7 @@ impl SharedTree {
 
     /// Returns the writes after which not everyone may write outside the chroots, or list the
     /// tenants. Entries that name a user stay.
+    #[boxed]
     pub async fn closing_writes(&self) -> Result<Vec<Write>> {
         let root = ZnodePath::root();
         let readable =
@@ -74,6 +76,7 @@ impl SharedTree {
     }
 
     /// Lists the first children of the root that belong to clients, without those in `known`.
+    #[boxed]
     pub async fn list_other_data(
         &self,
         known: &[ZnodePath],

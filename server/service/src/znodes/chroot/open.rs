@@ -22,6 +22,7 @@ use serde_json::json;
 
 use super::{ZnodeAcl, read_acls};
 use crate::{
+    boxed,
     lookup::require_tenant,
     znodes::{AppliedChange, ZnodeAccessError, ZnodeService, change::ChangeRecord},
 };
@@ -50,6 +51,7 @@ impl ZnodeService {
         Ok(search(&self.tenant_session(&tenant.name).await?, tenant, max_listed).await?)
     }
 
+    #[boxed]
     pub async fn plan_closing(
         &self,
         cx: &RequestContext,
@@ -73,6 +75,7 @@ impl ZnodeService {
     ///
     /// Ephemeral znodes get changes of their own, because the end of a session would keep the
     /// others from being undone.
+    #[boxed]
     pub async fn close_open_znodes(
         &self,
         cx: &RequestContext,

@@ -6,12 +6,14 @@ use menagerie_core::error::Result;
 use menagerie_model::{Zxid, moves::ListedPaths, znodes::Stat};
 
 use super::{Tree, may_be_container, pairs::read_pairs};
+use crate::boxed;
 
 impl Tree {
     /// Lists the znodes that have changed since the copy, and that `target` has otherwise.
     ///
     /// `is_late` tells whether a znode of this tree was written after the copy. `target_zxid` is
     /// the target's newest write at the copy.
+    #[boxed]
     pub async fn find_late_writes(
         &self,
         is_late: &(dyn Fn(&Stat) -> bool + Sync),

@@ -28,6 +28,7 @@ use crate::{
             point::read_error,
         },
     },
+    boxed,
     input::time::parse_time,
     znodes::{ExportLines, Record, parse_path},
 };
@@ -37,6 +38,7 @@ impl BackupService {
     /// ZooKeeper's own.
     ///
     /// The stream ends with an error if the client hasn't read it within `backup.max_minutes`.
+    #[boxed]
     pub async fn export_past_znodes(
         &self,
         cx: &RequestContext,

@@ -14,7 +14,10 @@ use menagerie_zookeeper::{
 };
 use regex::Regex;
 
-use crate::znodes::change::{MAX_CHANGED_ZNODES, inverse, prepare::MAX_PATH_BYTES};
+use crate::{
+    boxed,
+    znodes::change::{MAX_CHANGED_ZNODES, inverse, prepare::MAX_PATH_BYTES},
+};
 
 /// The number of stats after which the search for the newest children gives way to the ensemble's
 /// own clients.
@@ -35,6 +38,7 @@ pub struct Selector<'a> {
 
 impl<'a> Selector<'a> {
     /// Reads the stats of all children whose names match, if the filter keeps the newest.
+    #[boxed]
     pub async fn new(
         session: &Session,
         parent: &ZnodePath,
@@ -110,6 +114,7 @@ pub enum Kept {
 impl Kept {
     /// Ephemeral and unreadable children don't count towards the number to keep, nor do those
     /// created after `created_until`.
+    #[boxed]
     pub async fn find(
         session: &Session,
         parent: &ZnodePath,
@@ -209,6 +214,7 @@ pub struct Scan<'a> {
 
 impl<'a> Scan<'a> {
     /// Begins after the child of this name, or with the first if it is empty.
+    #[boxed]
     pub async fn start(
         session: &'a Session,
         parent: &'a ZnodePath,
@@ -220,6 +226,7 @@ impl<'a> Scan<'a> {
         Ok(Self { session, parent, selector, walk, next_child })
     }
 
+    #[boxed]
     pub async fn next(&mut self) -> Result<Option<Child>, ReadError> {
         let Some(child) = self.next_child.take() else { return Ok(None) };
         let path = child.path().clone();
