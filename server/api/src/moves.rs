@@ -31,7 +31,7 @@ pub(crate) async fn list(
     Caller(services, cx): Caller,
     EnsemblePath(source): EnsemblePath,
 ) -> Result<Json<Page<Move>>, ApiError> {
-    Ok(single_page(Vec::from_iter(Box::pin(services.moves().get_move(&cx, &source)).await?)))
+    Ok(single_page(Vec::from_iter(services.moves().get_move(&cx, &source).await?)))
 }
 
 /// Compares a target with this ensemble, and tells how a move would copy. Changes nothing.
@@ -50,7 +50,7 @@ pub(crate) async fn check(
     _: ApiQuery<NoParams>,
     ApiJson(body): ApiJson<NewMove>,
 ) -> Result<Json<MovePlan>, ApiError> {
-    Ok(Json(Box::pin(services.moves().plan_move(&cx, &source, &to_form(&body))).await?.into()))
+    Ok(Json(services.moves().plan_move(&cx, &source, &to_form(&body)).await?.into()))
 }
 
 /// Begins to move this ensemble's znodes into an empty one, with a rehearsal. The caller must
@@ -76,8 +76,7 @@ pub(crate) async fn begin(
     ApiJson(body): ApiJson<NewMove>,
 ) -> Result<Response, ApiError> {
     let cx = params.apply(cx)?;
-    match Box::pin(services.moves().begin_move(&cx, &source, &to_form(&body), &body.reason)).await?
-    {
+    match services.moves().begin_move(&cx, &source, &to_form(&body), &body.reason).await? {
         Submitted::Started(status) => {
             Ok((StatusCode::CREATED, Json(Move::from(status))).into_response())
         }

@@ -82,7 +82,7 @@ pub(crate) async fn create(
         path: to_text(path),
         review: true,
     };
-    let plan = Box::pin(services.tenants().plan_creation(&cx, &form)).await?;
+    let plan = services.tenants().plan_creation(&cx, &form).await?;
     submit(&services, cx, &params, plan, &reason).await
 }
 
@@ -126,8 +126,7 @@ pub(crate) async fn resize(
         bytes: to_text(body.bytes),
         ..TenantChangeForm::default()
     };
-    let plan =
-        Box::pin(services.tenants().plan_form(&cx, &name, TenantAction::Resize, &form)).await?;
+    let plan = services.tenants().plan_form(&cx, &name, TenantAction::Resize, &form).await?;
     submit(&services, cx, &params, plan, &body.reason).await
 }
 
@@ -152,8 +151,7 @@ pub(crate) async fn delete(
     ApiJson(body): ApiJson<DeleteTenant>,
 ) -> Result<Response, ApiError> {
     let form = TenantChangeForm { keep_znodes: body.keep_znodes, ..TenantChangeForm::default() };
-    let plan =
-        Box::pin(services.tenants().plan_form(&cx, &name, TenantAction::Delete, &form)).await?;
+    let plan = services.tenants().plan_form(&cx, &name, TenantAction::Delete, &form).await?;
     submit(&services, cx, &params, plan, &body.reason).await
 }
 
@@ -179,12 +177,12 @@ pub(crate) async fn close(
     ApiQuery(params): ApiQuery<ChangeParams>,
     ApiJson(body): ApiJson<CloseZnodes>,
 ) -> Result<Response, ApiError> {
-    let planned = ZnodesClosed::from(Box::pin(services.znodes().plan_closing(&cx, &name)).await?);
+    let planned = ZnodesClosed::from(services.znodes().plan_closing(&cx, &name).await?);
     if params.dry_run {
         return Ok(Json(planned).into_response());
     }
     let cx = params.apply(cx)?;
-    match Box::pin(services.znodes().close_open_znodes(&cx, &name, &body.reason)).await? {
+    match services.znodes().close_open_znodes(&cx, &name, &body.reason).await? {
         Submitted::Started(closed) => {
             Ok(Json(ZnodesClosed { znodes: closed.znodes, changes: closed.changes, ..planned })
                 .into_response())
@@ -206,7 +204,7 @@ pub(crate) async fn get_sharing(
     Caller(services, cx): Caller,
     EnsemblePath(host): EnsemblePath,
 ) -> Result<Json<Sharing>, ApiError> {
-    Ok(Json(Box::pin(services.tenants().get_sharing(&cx, &host)).await?.into()))
+    Ok(Json(services.tenants().get_sharing(&cx, &host).await?.into()))
 }
 
 /// Replaces those terms. Tenants can be created once the response's `addUsers` have been added with
@@ -240,11 +238,9 @@ pub(crate) async fn save_sharing(
     let tenants = services.tenants();
     if params.dry_run {
         let sharing = Some(tenants.plan_sharing(&cx, &host, &form)?);
-        return Ok(Json(
-            SharingPage { sharing, ..Box::pin(tenants.get_sharing(&cx, &host)).await? }.into(),
-        ));
+        return Ok(Json(SharingPage { sharing, ..tenants.get_sharing(&cx, &host).await? }.into()));
     }
-    Ok(Json(Box::pin(tenants.save_sharing(&cx, &host, &form)).await?.into()))
+    Ok(Json(tenants.save_sharing(&cx, &host, &form).await?.into()))
 }
 
 async fn submit(
@@ -259,7 +255,7 @@ async fn submit(
         return Ok(Json(planned).into_response());
     }
     let cx = params.apply(cx)?;
-    match Box::pin(services.tenants().submit_change(&cx, plan, reason)).await? {
+    match services.tenants().submit_change(&cx, plan, reason).await? {
         Submitted::Started(row) => {
             Ok(Json(TenantChange { tenant: row.map(Into::into), ..planned }).into_response())
         }

@@ -105,18 +105,11 @@ impl TenantService {
         let row = self.get_tenant(cx, name)?;
         let stored = self.store.sharings(Some(&row.tenant.host_uid)).await?.pop();
         let (plan, closing) = match form.action {
-            Some(TenantAction::Close) => (
-                None,
-                Some(
-                    Box::pin(self.znodes.plan_closing(cx, name)).await.map_err(|error| error.kind),
-                ),
-            ),
+            Some(TenantAction::Close) => {
+                (None, Some(self.znodes.plan_closing(cx, name).await.map_err(|error| error.kind)))
+            }
             Some(action) => (
-                Some(
-                    Box::pin(self.plan_form(cx, name, action, form))
-                        .await
-                        .map_err(|error| error.kind),
-                ),
+                Some(self.plan_form(cx, name, action, form).await.map_err(|error| error.kind)),
                 None,
             ),
             None => (None, None),

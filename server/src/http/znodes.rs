@@ -85,10 +85,8 @@ pub(crate) async fn change_znode(
             original.get("version").is_some_and(|version| version != form.version);
         if has_newer_version && !form.recursive {
             let blank = ZnodeForm { path: form.path.clone(), ..ZnodeForm::default() };
-            let current = Box::pin(
-                state.services.znodes().plan_znode_change(&cx, &name, action, blank, None),
-            )
-            .await?;
+            let current =
+                state.services.znodes().plan_znode_change(&cx, &name, action, blank, None).await?;
             edited = edited.rebase(&original, &current.form);
         }
         let change = edited.to_change(action, file).map_err(invalid)?;

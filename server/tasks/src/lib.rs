@@ -5,9 +5,6 @@
 //! operations. Each task is a supervised, cancellable loop that takes no requests, and each full
 //! pass is idempotent. This crate must not depend on the HTTP layer or the pages.
 
-// Proving that a rehearsal's future is `Send` descends through planning, down to the HTTP client.
-#![recursion_limit = "256"]
-
 mod access;
 mod addresses;
 pub mod alerts;

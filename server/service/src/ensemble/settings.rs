@@ -29,8 +29,8 @@ impl EnsembleService {
             }
         };
         let (settings, pod_template, security) = tokio::join!(
-            Box::pin(actions.get_settings(cx, name)),
-            Box::pin(actions.read_pod_template(cx, name)),
+            actions.get_settings(cx, name),
+            actions.read_pod_template(cx, name),
             Box::pin(read_security)
         );
         let abilities = self.permitted_abilities(&cx.rights(), &status);

@@ -156,7 +156,7 @@ impl MemberCheckService {
     #[boxed]
     pub async fn compare_members_briefly(&self, name: &EnsembleName) {
         let Some(status) = self.find_due_status(name) else { return };
-        match timeout(BRIEF_TIMEOUT, Box::pin(self.compare_members(name))).await {
+        match timeout(BRIEF_TIMEOUT, self.compare_members(name)).await {
             Ok(Ok(())) => {}
             Ok(Err(error)) => debug!(ensemble = %name, "{}", error.chain()),
             Err(_) => self.state.record_abandoned_comparison(&status, self.clock.now()),

@@ -398,7 +398,7 @@ impl Backend for UserBackend {
     }
 
     async fn get_move(&self, name: EnsembleName, form: MoveForm) -> Result<MovePage, AppError> {
-        self.map_error(Box::pin(self.services.moves().get_move_page(&self.cx, &name, &form)).await)
+        self.map_error(self.services.moves().get_move_page(&self.cx, &name, &form).await)
     }
 
     async fn get_new_tenant(&self, form: NewTenantForm) -> Result<NewTenantPage, AppError> {
@@ -414,7 +414,7 @@ impl Backend for UserBackend {
     }
 
     async fn get_sharing(&self, name: EnsembleName) -> Result<SharingPage, AppError> {
-        self.map_error(Box::pin(self.services.tenants().get_sharing(&self.cx, &name)).await)
+        self.map_error(self.services.tenants().get_sharing(&self.cx, &name).await)
     }
 
     async fn get_addresses(&self) -> Result<AddressesPage, AppError> {

@@ -57,8 +57,7 @@ impl Accounts {
         let mut last_refresh = self.last_miss_refresh.lock().await;
         if last_refresh.is_none_or(|last_refresh| last_refresh < arrived_at) {
             *last_refresh = Some(Instant::now());
-            // Unboxed, this rare future would be part of every request's.
-            Box::pin(self.refresh()).await.ok_or_debug("could not reload the access cache");
+            self.refresh().await.ok_or_debug("could not reload the access cache");
         }
     }
 

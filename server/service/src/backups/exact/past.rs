@@ -88,7 +88,7 @@ impl BackupService {
             past.await.map_err(read_error)?;
 
         let comparison = if query.compare {
-            Some(Box::pin(self.compare_past_znodes(cx, name, &PastQuery::new(&path, at))).await?)
+            Some(self.compare_past_znodes(cx, name, &PastQuery::new(&path, at)).await?)
         } else {
             None
         };

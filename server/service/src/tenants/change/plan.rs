@@ -34,7 +34,7 @@ impl TenantService {
     ) -> Result<NewTenantPage> {
         cx.authorize_somewhere(Verb::Create)?;
         let plan = if form.review {
-            Some(Box::pin(self.plan_creation(cx, form)).await.map_err(|error| error.kind))
+            Some(self.plan_creation(cx, form).await.map_err(|error| error.kind))
         } else {
             None
         };
