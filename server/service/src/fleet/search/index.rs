@@ -10,6 +10,9 @@ use menagerie_view::fleet::search::SearchHit;
 
 const MAX_RESULTS: usize = 20;
 const MAX_MEMBER_RESULTS: usize = 8;
+// Scores, on the scale of `substring_score`.
+const NAMED_POD: u16 = 95;
+const MATCHING_POD: u16 = 90;
 /// The minimum Jaro-Winkler similarity (0 to 1) of a fuzzy match.
 const MIN_SIMILARITY: f64 = 0.85;
 const MIN_FUZZY_CHARS: usize = 4;
@@ -54,7 +57,26 @@ pub fn search(
         hits = find(fuzzy_score);
     }
     hits.sort_by(|(a, _), (b, _)| b.cmp(a));
-    hits.into_iter().map(|(_, hit)| hit).filter(is_permitted).take(MAX_RESULTS).collect()
+    select_first(hits.into_iter().map(|(_, hit)| hit).filter(is_permitted))
+}
+
+/// Takes the first hits, with so few members that others have room.
+fn select_first(hits: impl Iterator<Item = SearchHit>) -> Vec<SearchHit> {
+    let mut selected = Vec::new();
+    let mut members = 0;
+    for hit in hits {
+        if matches!(hit, SearchHit::Member { .. }) {
+            members += 1;
+            if members > MAX_MEMBER_RESULTS {
+                continue;
+            }
+        }
+        selected.push(hit);
+        if selected.len() == MAX_RESULTS {
+            break;
+        }
+    }
+    selected
 }
 
 /// A function that scores a term against a name. Zero means no match.
@@ -87,14 +109,13 @@ fn find_matches(
             let is_pod_specific = |term: &String| {
                 member.pod.contains(term.as_str()) && !status.name.name.contains(term.as_str())
             };
-            if members.len() < MAX_MEMBER_RESULTS
-                && terms.iter().any(is_pod_specific)
+            if terms.iter().any(is_pod_specific)
                 && terms.iter().all(|term| scorer(term, &member.pod) > 0)
             {
                 let ensemble = status.name.clone();
                 let pod = member.pod.clone();
                 members.push((
-                    90,
+                    if terms.contains(&member.pod) { NAMED_POD } else { MATCHING_POD },
                     SearchHit::Member {
                         ensemble,
                         myid: member.myid,
@@ -195,6 +216,19 @@ mod tests {
         assert_eq!(search_labels("shop PAY"), ["zk-payments"]);
         assert_eq!(search_labels("nothing"), [""; 0]);
         assert_eq!(search_labels("  "), [""; 0]);
+    }
+
+    #[test]
+    fn pod_with_the_exact_name_comes_before_many_that_contain_it() {
+        let names = (0..20).map(|number| format!("a{number}x-zk")).chain(["zk".to_owned()]);
+        let all: Vec<_> = names.map(|name| Arc::new(status(&name).status())).collect();
+        let context =
+            SearchContext { statuses: &all, clusters: vec![], ensemble: None, path: None };
+
+        let hits = search(&context, "zk-1", |_| true);
+
+        assert!(matches!(&hits[0], SearchHit::Member { pod, .. } if pod == "zk-1"), "{hits:?}");
+        assert_eq!(hits.len(), MAX_MEMBER_RESULTS);
     }
 
     #[test]
