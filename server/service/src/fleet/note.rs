@@ -7,7 +7,7 @@ mod view;
 
 use std::sync::{Arc, OnceLock};
 
-use menagerie_core::error::Result;
+use menagerie_core::error::{LogError, Result};
 use menagerie_model::{Timestamp, ensemble::finding::acceptance::Acceptance};
 use menagerie_store::StoredView;
 use tokio::sync::watch;
@@ -25,6 +25,12 @@ pub struct Notes {
 }
 
 impl FleetService {
+    /// Reloads the cache after a change. If that fails, the change still stands, and shows at the
+    /// next periodic refresh.
+    async fn refresh_after_change(&self) {
+        self.refresh_notes().await.ok_or_warn("could not reload accepted findings and saved views");
+    }
+
     /// Reloads the cache. This replica's changes apply immediately, another replica's at the next
     /// periodic refresh.
     #[boxed]

@@ -117,7 +117,8 @@ impl FleetService {
             .with_reason(reason)
             .with_change(None, Some(after));
         self.store.accept_finding(&accepted, &intent).await?;
-        self.refresh_notes().await
+        self.refresh_after_change().await;
+        Ok(())
     }
 
     /// Withdraws the acceptance of a finding.
@@ -136,7 +137,8 @@ impl FleetService {
         if !self.store.reopen_finding(name, kind, &intent).await? {
             return Err(unknown_finding(kind, "It was not accepted."));
         }
-        self.refresh_notes().await
+        self.refresh_after_change().await;
+        Ok(())
     }
 }
 

@@ -75,7 +75,8 @@ impl FleetService {
         if !self.store.save_view(&view, MAX_VIEWS).await? {
             return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_VIEWS }));
         }
-        self.refresh_notes().await
+        self.refresh_after_change().await;
+        Ok(())
     }
 
     /// Removes a view, for its owner or a global administrator.
@@ -86,7 +87,8 @@ impl FleetService {
         if !self.store.remove_view(id, owner).await? {
             return Err(not_found());
         }
-        self.refresh_notes().await
+        self.refresh_after_change().await;
+        Ok(())
     }
 }
 
