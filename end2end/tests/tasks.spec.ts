@@ -291,6 +291,13 @@ test('a finding is accepted with a reason until a day, and reopened', async ({ p
   const single = page.locator('.finding-group:has(#single_member)');
   await single.locator('summary', { hasText: 'Accept' }).click();
   for (const box of await single.getByRole('checkbox').all()) if (!(await box.getAttribute('value'))?.endsWith('/zk-single')) await box.uncheck();
+  await single.getByLabel('Reason').fill(' ');
+  await single.getByRole('spinbutton').fill('30');
+  await single.getByRole('button', { name: 'Accept' }).click();
+  // The rejected form comes back open, as it was sent.
+  await expect(page).toHaveURL(/problem=/);
+  await expect(single.getByRole('spinbutton')).toHaveValue('30');
+  await expect(single.getByRole('checkbox', { checked: true })).toHaveValue(/\/zk-single$/);
   await single.getByLabel('Reason').fill('CHG-30: a test system');
   await single.getByRole('button', { name: 'Accept' }).click();
   const accepted = page.locator('section:has(#accepted)');

@@ -8,7 +8,7 @@ use menagerie_view::{
         receiver::{HostForm, ReceiverForm},
     },
     ensemble::status_link::StatusLinkForm,
-    fleet::what_if::WhatIfQuery,
+    fleet::{findings::RejectedAcceptance, what_if::WhatIfQuery},
     timeline::range::TimeQuery,
 };
 
@@ -17,6 +17,11 @@ use super::{Href, encode_segment, ensemble_path, query};
 /// Links to the problems of a scope. An empty scope means the whole fleet.
 pub fn problems(scope: &str) -> Href {
     Href("/problems".into()).with_params(&query::encode_pairs(&[("scope", scope.into())]))
+}
+
+/// Links to the problems, with the form of this acceptance open.
+pub fn acceptance_form(input: &RejectedAcceptance) -> Href {
+    problems("").with_params(&query::encode(input))
 }
 
 /// Links to an ensemble's alerts in a time range.

@@ -56,9 +56,9 @@ pub use actions::{
 };
 pub use addresses::{addresses, allow_address, disallow_address, remove_address};
 pub use alerts::{
-    acknowledge, alert_rules, alerts_with, allow_host, ensemble_alerts, host_form, mute_form,
-    mutes, problems, receiver_form, receivers, remove_host, remove_receiver, remove_threshold,
-    revoke_status_link, status, status_links, test_receiver, unmute, what_if,
+    acceptance_form, acknowledge, alert_rules, alerts_with, allow_host, ensemble_alerts, host_form,
+    mute_form, mutes, problems, receiver_form, receivers, remove_host, remove_receiver,
+    remove_threshold, revoke_status_link, status, status_links, test_receiver, unmute, what_if,
 };
 pub use backups::{
     RestoreQuery, assign_earlier_backups, backup, backup_mode, backup_schedule, backups,

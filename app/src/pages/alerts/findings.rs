@@ -5,15 +5,17 @@ use leptos::prelude::*;
 use menagerie_model::{EnsembleName, Timestamp, ensemble::finding::acceptance::Acceptance};
 use menagerie_routes as routes;
 use menagerie_routes::Runbook;
-use menagerie_view::fleet::findings::{FindingGroup, FindingRow};
+use menagerie_view::fleet::findings::{FindingGroup, FindingRow, RejectedAcceptance};
 
 use crate::{
     adaptations::erased,
     components::{finding_shape, remedy_buttons, runbook_link},
     i18n::{messages, punctuation},
-    state::use_form_error,
+    state::{use_form_error, use_query},
     ui::{Mark, Panel},
 };
+
+const DEFAULT_DAYS: &str = "90";
 
 pub fn finding_group(group: FindingGroup, now: Timestamp) -> Option<AnyView> {
     let text = &messages().finding;
@@ -87,24 +89,31 @@ fn finding_row(
     }
 }
 
-/// The form that accepts a finding, initially collapsed.
+/// The form that accepts a finding, collapsed unless it was just rejected.
 #[component]
 fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
     let text = &messages().finding.fleet;
     let mut ensembles = ensembles;
     ensembles.dedup();
-    let reason = use_form_error().with_untracked(|form_error| form_error.reason.clone());
-    let checkboxes = ensembles.into_iter().map(|name| {
+    let rejected = use_query::<RejectedAcceptance>().get_untracked();
+    let is_rejected = rejected.accept == kind;
+    let (reason, days) = if is_rejected {
+        (use_form_error().get_untracked().reason, rejected.days.clone())
+    } else {
+        (String::new(), DEFAULT_DAYS.to_owned())
+    };
+    let checkboxes = ensembles.into_iter().map(move |name| {
         let name = name.to_string();
+        let is_selected = !is_rejected || rejected.has_selected(&name);
         view! {
             <label class="check">
-                <input type="checkbox" name="on" value=name.clone() checked=true />
+                <input type="checkbox" name="on" value=name.clone() checked=is_selected />
                 <span>{name}</span>
             </label>
         }
     });
     view! {
-        <details class="accept">
+        <details class="accept" open=is_rejected>
             <summary class="btn s">{text.accept}</summary>
             <form method="post" action=routes::accept_findings().to_string() class="stack tight">
                 <p class="hint">{text.accept_detail}</p>
@@ -123,7 +132,7 @@ fn Accept(kind: &'static str, ensembles: Vec<EnsembleName>) -> impl IntoView {
                         class="in"
                         type="number"
                         name="days"
-                        value="90"
+                        value=days
                         min="1"
                         max="365"
                         required=""

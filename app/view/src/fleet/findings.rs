@@ -46,3 +46,26 @@ pub struct AcceptForm {
     /// Days until the acceptance expires, from 1 to 365.
     pub days: String,
 }
+
+/// The input of a rejected [`AcceptForm`], as the URL carries it back. The reason travels with the
+/// error.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct RejectedAcceptance {
+    /// The kind of the finding.
+    pub accept: String,
+    pub days: String,
+    /// The selected ensembles, separated by commas.
+    pub selected: String,
+}
+
+impl RejectedAcceptance {
+    pub fn new(form: &AcceptForm, selected: &[EnsembleName]) -> Self {
+        let selected: Vec<_> = selected.iter().map(EnsembleName::to_string).collect();
+        Self { accept: form.kind.clone(), days: form.days.clone(), selected: selected.join(",") }
+    }
+
+    pub fn has_selected(&self, name: &str) -> bool {
+        self.selected.split(',').any(|selected| selected == name)
+    }
+}

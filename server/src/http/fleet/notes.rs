@@ -11,7 +11,10 @@ use menagerie_model::{EnsembleName, access::Scope};
 use menagerie_routes as routes;
 use menagerie_view::{
     checkbox,
-    fleet::{FleetQuery, findings::AcceptForm},
+    fleet::{
+        FleetQuery,
+        findings::{AcceptForm, RejectedAcceptance},
+    },
 };
 use serde::Deserialize;
 
@@ -26,13 +29,14 @@ type Pairs = Form<Vec<(String, String)>>;
 pub(crate) async fn accept_findings(Caller(services, cx): Caller, Form(pairs): Pairs) -> Response {
     let field = |key| form_field(&pairs, key);
     let form = AcceptForm { kind: field("kind"), reason: field("reason"), days: field("days") };
-    let accepted = async {
-        for name in selected_ensembles(&pairs) {
-            services.fleet().accept_finding(&cx, &name, &form).await?;
+    let selected = selected_ensembles(&pairs);
+    for name in &selected {
+        if let Err(error) = services.fleet().accept_finding(&cx, name, &form).await {
+            let page = routes::acceptance_form(&RejectedAcceptance::new(&form, &selected));
+            return redirect_with_reason(Err(error), &cx, &page, &form.reason);
         }
-        Ok(())
-    };
-    redirect_with_reason(accepted.await, &cx, &routes::problems(""), &form.reason)
+    }
+    redirect(Ok(()), &cx, &routes::problems(""))
 }
 
 /// Reopens an accepted finding.
