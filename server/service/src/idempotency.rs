@@ -43,6 +43,7 @@ pub struct IdempotencyService {
 impl IdempotencyService {
     /// Claims a key for the request with this hash. Returns `None` if the caller should run the
     /// request.
+    #[boxed]
     pub async fn claim_idempotency_key(
         &self,
         cx: &RequestContext,

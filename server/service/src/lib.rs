@@ -5,9 +5,10 @@
 //! top of its module. Its fields are all that it may touch: adapters, its own state, and the
 //! services below it. `wiring` builds them in that order.
 //!
-//! Public async functions are `#[boxed]`: they return a `dyn Future`, so that this crate compiles
-//! them once. Otherwise each crate that polls one would compile it again, with all that it awaits.
-//! Unlike an `async fn`, such a future holds only the parts of its arguments that it uses.
+//! The async functions that other crates call are `#[boxed]`, unless they are generic. They return
+//! a `dyn Future`, so that this crate compiles them once. Otherwise each crate that polls one would
+//! compile it again, with all that it awaits. Unlike an `async fn`, such a future holds only the
+//! parts of its arguments that it uses.
 //!
 //! This crate must not depend on the HTTP layer, the pages or the background tasks.
 
