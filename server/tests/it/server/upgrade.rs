@@ -25,7 +25,7 @@ use crate::support::{
     postgres::{TestDatabase, connect_as_application},
     postgres_proxy::PostgresProxy,
     process::{ServerProcess, free_address},
-    receivers::Webhook,
+    receivers::{SECRET, Webhook},
     test_server::{client_builder, test_cluster},
     users::ApiClient,
 };
@@ -154,8 +154,8 @@ async fn waiting_replica_leaves_alerting_to_the_earlier_one() {
     let database = TestDatabase::at_schema(72).await;
     let _earlier = connect_as_application(&database.url(), "menagerie").await;
     let start = |database_url: &str, webhook: &Webhook| {
-        let receivers = format!("alerts.receivers = [{{ name = 'a', url = '{}' }}]", webhook.url);
-        Replica::start_with(database_url, &receivers)
+        let receiver = format!("name = 'a', url = '{}', secret = '{SECRET}'", webhook.url);
+        Replica::start_with(database_url, &format!("alerts.receivers = [{{ {receiver} }}]"))
     };
     let (of_waiting, of_cut_off) = (Webhook::start(200).await, Webhook::start(200).await);
 
