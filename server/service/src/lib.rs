@@ -43,7 +43,11 @@ pub mod timeline;
 mod wiring;
 pub mod znodes;
 
-use std::{borrow::Borrow, ops::Deref, sync::Arc};
+use std::{
+    borrow::Borrow,
+    ops::Deref,
+    sync::{Arc, atomic::AtomicBool},
+};
 
 use async_recursion::async_recursion as boxed;
 use menagerie_core::{clock::Clock, config::Config, recreation::Recreation};
@@ -115,6 +119,8 @@ pub struct Components {
     pub open_operations: watch::Sender<OpenOperations>,
     /// The reason why Postgres is unusable, if known.
     pub database_error: watch::Sender<Option<String>>,
+    /// Whether this replica waits to migrate, because replicas of an earlier release are connected.
+    pub has_earlier_replicas: AtomicBool,
     /// The StatefulSets that Menagerie has recreated, for clusters that are added later.
     pub recreations: watch::Sender<Vec<Recreation>>,
     /// Wakes `menagerie_tasks::operations` and the engine when an operation is requested, changes
@@ -137,6 +143,7 @@ impl Services {
             streams: Streams::new(config.limits.streams),
             open_operations: state.operations.clone(),
             database_error: watch::Sender::default(),
+            has_earlier_replicas: AtomicBool::new(false),
             recreations: watch::Sender::default(),
             operations_wake: Arc::default(),
             started_at: clock.now(),

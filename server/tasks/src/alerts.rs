@@ -9,10 +9,7 @@ mod notify;
 
 use std::{
     collections::HashMap,
-    sync::{
-        Arc,
-        atomic::{AtomicBool, Ordering},
-    },
+    sync::{Arc, atomic::Ordering},
     time::{Duration, Instant},
 };
 
@@ -45,27 +42,22 @@ struct AlertState {
     /// Whether another replica held the lease at the last check. A replica that has never reached
     /// Postgres is active, because a duplicate alert is better than none.
     is_standby: bool,
-    /// Whether replicas of an earlier release use the database. Alerting is then theirs, because
-    /// this one can read neither the lease nor the mutes.
-    has_earlier_replicas: Arc<AtomicBool>,
     /// The latest delivery attempt of each message, until it is stored.
     deliveries: HashMap<String, Delivery>,
 }
 
 impl AlertState {
-    fn is_active(&self) -> bool {
-        !self.is_standby && !self.has_earlier_replicas.load(Ordering::Relaxed)
+    /// Returns whether this replica evaluates and sends alerts. One that waits for earlier replicas
+    /// leaves that to them, because it can read neither the lease nor the mutes.
+    fn is_active(&self, services: &Services) -> bool {
+        !self.is_standby && !services.has_earlier_replicas.load(Ordering::Relaxed)
     }
 }
 
 /// Runs the alert loops until cancelled.
-pub(crate) async fn run(
-    services: Services,
-    has_earlier_replicas: Arc<AtomicBool>,
-    stop: CancellationToken,
-) {
+pub(crate) async fn run(services: Services, stop: CancellationToken) {
     let holder = Uuid::now_v7();
-    let state = Mutex::new(AlertState { has_earlier_replicas, ..AlertState::default() });
+    let state = Mutex::new(AlertState::default());
     let started_at = Instant::now();
     if !services.config.alerts.enabled {
         return;
@@ -74,7 +66,7 @@ pub(crate) async fn run(
         loop {
             sleep(EVALUATION_INTERVAL).await;
             let mut state = state.lock().await;
-            if state.is_active() {
+            if state.is_active(&services) {
                 evaluate::evaluate_all(
                     &services,
                     &mut state.tracker,

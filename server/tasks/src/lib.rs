@@ -23,7 +23,7 @@ mod tenants;
 pub mod timeline;
 pub mod znodes;
 
-use std::sync::{Arc, atomic::AtomicBool};
+use std::sync::Arc;
 
 use menagerie_core::context::Denial;
 use menagerie_service::Services;
@@ -53,8 +53,7 @@ pub fn start(
         metrics: services.metrics.clone(),
     };
     tasks.spawn(prober.run(stop.clone()));
-    let has_earlier_replicas = Arc::new(AtomicBool::new(false));
-    tasks.spawn(run_database_tasks(services.clone(), has_earlier_replicas.clone(), stop.clone()));
+    tasks.spawn(run_database_tasks(services.clone(), stop.clone()));
     tasks.spawn(ensemble::formed::run(services.clone(), stop.clone()));
     tasks.spawn(ensemble::open_snapshots::run(services.clone(), stop.clone()));
     tasks.spawn(ensemble::crash_log::run(services.clone(), stop.clone()));
@@ -68,18 +67,14 @@ pub fn start(
     tasks.spawn(ensemble::client_checks::run_canaries(services.clone(), stop.clone()));
     tasks.spawn(ensemble::client_checks::run_tenant_checks(services.clone(), stop.clone()));
     tasks.spawn(ensemble::pod_usage::run(services.clone(), stop.clone()));
-    tasks.spawn(alerts::run(services.clone(), has_earlier_replicas, stop.clone()));
+    tasks.spawn(alerts::run(services.clone(), stop.clone()));
     tasks.spawn(sweep::run(services.clone(), stop.clone()));
 }
 
 /// Migrates the schema, then runs the tasks that need it. A failure to create the first
 /// administrator doesn't block operations.
-async fn run_database_tasks(
-    services: Services,
-    has_earlier_replicas: Arc<AtomicBool>,
-    stop: CancellationToken,
-) {
-    prepare::migrate_schema(&services, &has_earlier_replicas, &stop).await;
+async fn run_database_tasks(services: Services, stop: CancellationToken) {
+    prepare::migrate_schema(&services, &stop).await;
     ensemble::recreations::load(&services, &stop).await;
     ensemble::committed_config::load_saved(&services).await;
     ensemble::agreement::load_saved(&services, &stop).await;

@@ -1,11 +1,7 @@
 //! Migrates the schema and creates the first administrator as soon as Postgres is reachable. Until
 //! then, Menagerie is read-only.
 
-use std::{
-    collections::HashMap,
-    sync::atomic::{AtomicBool, Ordering},
-    time::Duration,
-};
+use std::{collections::HashMap, sync::atomic::Ordering, time::Duration};
 
 use menagerie_core::error::{Error, Result};
 use menagerie_service::Services;
@@ -15,24 +11,19 @@ use tracing::{info, warn};
 
 const RETRY_DELAY: Duration = Duration::from_secs(2);
 
-/// Migrates the schema, retrying until it succeeds or is cancelled. Meanwhile it reports whether
-/// replicas of an earlier release are the obstacle.
-pub(crate) async fn migrate_schema(
-    services: &Services,
-    has_earlier_replicas: &AtomicBool,
-    stop: &CancellationToken,
-) {
-    retry(stop, || migrate_once(services, has_earlier_replicas)).await;
+/// Migrates the schema, retrying until it succeeds or is cancelled.
+pub(crate) async fn migrate_schema(services: &Services, stop: &CancellationToken) {
+    retry(stop, || migrate_once(services)).await;
 }
 
-async fn migrate_once(services: &Services, has_earlier_replicas: &AtomicBool) -> Result<()> {
+async fn migrate_once(services: &Services) -> Result<()> {
     let ready = async {
         services.store.check_connection().await?;
         services.store.migrate().await
     };
     let ready = ready.await;
     let is_blocked = matches!(ready, Err(menagerie_store::Error::EarlierReplicas { .. }));
-    has_earlier_replicas.store(is_blocked, Ordering::Relaxed);
+    services.has_earlier_replicas.store(is_blocked, Ordering::Relaxed);
     let ready = ready.map_err(Error::from);
     services.database_error.send_replace(ready.as_ref().err().map(Error::chain));
     ready?;

@@ -70,7 +70,7 @@ async fn run(services: &Services, name: &str, shared: &Mutex<AlertState>) {
             now: services.clock.now(),
         };
         let mut state = shared.lock().await;
-        if !state.is_active() {
+        if !state.is_active(services) {
             continue;
         }
         let due = round.take_due(&mut state.tracker);
