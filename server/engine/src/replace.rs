@@ -98,7 +98,7 @@ async fn compare_members(run: &mut Run<'_>) -> Result<(), Halt> {
     if !run.await_snapshot().await?.status.has_data_difference() {
         return run.until_interrupted(services.compare_members_briefly(&name)).await;
     }
-    if let Err(error) = run.until_interrupted(Box::pin(services.compare_members(&name))).await? {
+    if let Err(error) = run.until_interrupted(services.compare_members(&name)).await? {
         debug!(operation.id = %run.id, "{}", error.chain());
     }
     run.renew_deadline();

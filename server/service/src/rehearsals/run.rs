@@ -226,7 +226,7 @@ impl RehearsalService {
         intent: Intent,
         reason: &str,
     ) -> Result<(), Cause> {
-        let plan = Box::pin(self.actions.plan(cx, target, &intent)).await.map_err(to_cause)?;
+        let plan = self.actions.plan(cx, target, &intent).await.map_err(to_cause)?;
         self.check_start(cx, &plan)?;
         // A restore or a deletion loses only the temporary copy, so the rehearsal confirms it
         // itself.

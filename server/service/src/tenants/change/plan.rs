@@ -155,7 +155,7 @@ impl TenantService {
                 let tree = Box::pin(self.znodes.open_shared_tree(&plan.host)).await?;
                 if left_to.is_none() {
                     self.ensure_savable(&tree, &tenant).await?;
-                } else if Box::pin(tree.is_open_to_any_login(&tenant.chroot)).await? {
+                } else if tree.is_open_to_any_login(&tenant.chroot).await? {
                     return Err(blocked(TenantBlocker::KeepsOpenZnodes));
                 }
             }
