@@ -1,11 +1,8 @@
 //! Tells which pods the selector of a Service or a PodDisruptionBudget matches.
 
-use std::collections::BTreeMap;
-
 use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Service, policy::v1::PodDisruptionBudget};
 use kube::core::{Selector, SelectorExt};
-
-pub(super) type Labels = BTreeMap<String, String>;
+use menagerie_model::kubernetes::selector::Labels;
 
 /// Returns whether a selector matches a StatefulSet's pods. An empty selector, which Kubernetes
 /// reads as "none" or "all" depending on the kind, matches nothing.

@@ -16,11 +16,9 @@ use k8s_openapi::{
     },
     apimachinery::pkg::apis::meta::v1::ObjectMeta,
 };
-use menagerie_model::ensemble::status::Evidence;
+use menagerie_model::{ensemble::status::Evidence, kubernetes::selector::Labels};
 
 use crate::mark::IS_ZOOKEEPER;
-
-type Labels = std::collections::BTreeMap<String, String>;
 
 const MIN_SCORE: u8 = 4;
 /// The lowest score that is worth a probe.

@@ -3,8 +3,6 @@
 //! Requests cover only the ZooKeeper container. They are a lower bound for the pod, so a node that
 //! can't meet them certainly doesn't fit.
 
-use std::collections::BTreeMap;
-
 use k8s_openapi::{
     api::{
         apps::v1::StatefulSet,
@@ -14,12 +12,10 @@ use k8s_openapi::{
 };
 use menagerie_model::{
     actions::pod_template::{AntiAffinity, Toleration, TolerationEffect},
-    kubernetes::node::PodRequirements,
+    kubernetes::{node::PodRequirements, selector::Labels},
 };
 
 use super::Container;
-
-type Labels = BTreeMap<String, String>;
 
 pub(super) fn from_stateful_set(set: &StatefulSet, server: Option<&Container>) -> PodRequirements {
     let Some(template) = set.spec.as_ref().map(|spec| &spec.template) else {
