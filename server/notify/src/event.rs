@@ -20,10 +20,10 @@ const MAX_REASON_CHARS: usize = 300;
 /// hold up all later rows.
 const MAX_STATE_BYTES: usize = 32 << 10;
 
-/// What notices and audit rows both tell.
+/// The parts of a summary, from a notice or an audit row.
 struct Parts<'a> {
     label: &'a str,
-    /// What the action was for, in words.
+    /// The action's target, in words.
     target: String,
     action: AuditAction,
     sentence: String,

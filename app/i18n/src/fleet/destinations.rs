@@ -10,7 +10,7 @@ pub struct DestinationMessages {
     pub action: fn(ActionKind) -> &'static str,
 }
 
-/// What the search finds a page by.
+/// A page's title and keywords, which the search matches.
 pub struct Names {
     pub title: &'static str,
     /// Other words, separated by spaces.

@@ -16,7 +16,7 @@ use tracing::warn;
 use super::{RETRY_DELAY, Run};
 use crate::{Engine, halt::Halt};
 
-/// What it takes to write under the operation's lease. Steps reach it only through [`Run::save`].
+/// The state for writes under the operation's lease. Steps reach it only through [`Run::save`].
 pub(super) struct Recorder<'a> {
     engine: &'a Engine,
     holder: &'a str,

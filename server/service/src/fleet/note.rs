@@ -27,7 +27,7 @@ pub struct Notes {
 impl FleetService {
     /// Reloads the cache after a change. If that fails, the change still stands, and shows at the
     /// next periodic refresh.
-    async fn refresh_after_change(&self) {
+    async fn refresh_after_commit(&self) {
         self.refresh_notes().await.ok_or_warn("could not reload accepted findings and saved views");
     }
 

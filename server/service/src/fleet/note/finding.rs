@@ -117,7 +117,7 @@ impl FleetService {
             .with_reason(reason)
             .with_change(None, Some(after));
         self.store.accept_finding(&accepted, &intent).await?;
-        self.refresh_after_change().await;
+        self.refresh_after_commit().await;
         Ok(())
     }
 
@@ -137,7 +137,7 @@ impl FleetService {
         if !self.store.reopen_finding(name, kind, &intent).await? {
             return Err(unknown_finding(kind, "It was not accepted."));
         }
-        self.refresh_after_change().await;
+        self.refresh_after_commit().await;
         Ok(())
     }
 }

@@ -75,7 +75,7 @@ impl FleetService {
         if !self.store.save_view(&view, MAX_VIEWS).await? {
             return Err(invalid(Field::Name, FieldError::TooMany { limit: MAX_VIEWS }));
         }
-        self.refresh_after_change().await;
+        self.refresh_after_commit().await;
         Ok(())
     }
 
@@ -87,7 +87,7 @@ impl FleetService {
         if !self.store.remove_view(id, owner).await? {
             return Err(not_found());
         }
-        self.refresh_after_change().await;
+        self.refresh_after_commit().await;
         Ok(())
     }
 }
