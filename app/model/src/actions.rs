@@ -4,6 +4,7 @@
 pub mod adoption;
 pub mod bulk;
 pub mod create;
+pub mod data;
 pub mod delete;
 pub mod deployment;
 pub mod expand_volumes;
@@ -25,27 +26,15 @@ pub mod stop;
 pub mod upgrade;
 
 use serde::{Deserialize, Serialize};
-use strum::{EnumIter, EnumString, IntoEnumIterator, IntoStaticStr, VariantArray};
+use strum::{IntoStaticStr, VariantArray};
 
+use self::data::DataAction;
 use crate::{Verb, actions::intent::Intent, audit::AuditAction};
 
 /// An action on an ensemble. `docs/development/actions.md` explains how to add one.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    Hash,
-    Serialize,
-    Deserialize,
-    EnumString,
-    IntoStaticStr,
-    EnumIter,
-    VariantArray,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
-#[strum(serialize_all = "snake_case", const_into_str)]
+#[strum(serialize_all = "snake_case")]
 pub enum ActionKind {
     /// Creates an ensemble.
     Create,
@@ -81,9 +70,34 @@ pub enum ActionKind {
     Recover,
     /// Deletes the ensemble.
     Delete,
+    /// Changes data, and leaves the members alone.
+    #[serde(untagged)]
+    #[strum(transparent)]
+    Data(DataAction),
 }
 
 impl ActionKind {
+    /// The actions that change members, and so take the whole ensemble.
+    pub const ON_MEMBERS: [ActionKind; 17] = [
+        ActionKind::Create,
+        ActionKind::Scale,
+        ActionKind::Restart,
+        ActionKind::Configure,
+        ActionKind::PodTemplate,
+        ActionKind::Security,
+        ActionKind::ExpandVolumes,
+        ActionKind::Upgrade,
+        ActionKind::Stop,
+        ActionKind::Start,
+        ActionKind::Repair,
+        ActionKind::Replace,
+        ActionKind::Adopt,
+        ActionKind::UndoAdoption,
+        ActionKind::Restore,
+        ActionKind::Recover,
+        ActionKind::Delete,
+    ];
+
     /// The actions on an existing ensemble, in the order that its page and the REST API list them.
     pub const MENU: [ActionKind; 16] = [
         ActionKind::Recover,
@@ -104,8 +118,30 @@ impl ActionKind {
         ActionKind::Delete,
     ];
 
+    pub fn all() -> impl Iterator<Item = Self> {
+        Self::ON_MEMBERS.into_iter().chain(DataAction::VARIANTS.iter().copied().map(Self::Data))
+    }
+
+    pub fn into_str(self) -> &'static str {
+        self.into()
+    }
+
+    pub fn from_key(key: &str) -> Option<Self> {
+        Self::all().find(|action| action.into_str() == key)
+    }
+
+    pub const fn is_data(self) -> bool {
+        matches!(self, Self::Data(_))
+    }
+
+    /// Returns whether it replaces or removes every znode, and so ends the open data operations.
+    pub const fn ends_data_operations(self) -> bool {
+        matches!(self, Self::Restore | Self::Recover | Self::Delete)
+    }
+
     pub const fn descriptor(self) -> Descriptor {
         match self {
+            Self::Data(action) => action.descriptor(),
             Self::Create => Descriptor::new("create", Verb::Create, AuditAction::Create),
             Self::Scale => Descriptor {
                 has_button: true,
@@ -199,11 +235,11 @@ impl ActionKind {
     }
 
     pub fn without_parameters() -> impl Iterator<Item = Self> {
-        Self::iter().filter(|action| action.descriptor().intent.is_some())
+        Self::ON_MEMBERS.into_iter().filter(|action| action.descriptor().intent.is_some())
     }
 
     pub fn from_segment(segment: &str) -> Option<Self> {
-        Self::iter().find(|action| action.descriptor().segment == segment)
+        Self::ON_MEMBERS.into_iter().find(|action| action.descriptor().segment == segment)
     }
 }
 
@@ -256,7 +292,7 @@ mod tests {
 
     #[test]
     fn descriptor_names_its_own_action() {
-        for action in ActionKind::iter() {
+        for action in ActionKind::ON_MEMBERS {
             let descriptor = action.descriptor();
             assert_eq!(descriptor.segment, action.into_str().replace('_', "-"));
             assert_eq!(descriptor.audit_action.into_str(), action.into_str());
@@ -266,8 +302,10 @@ mod tests {
 
     #[test]
     fn menu_lists_every_action_except_create() {
-        let missing: Vec<_> =
-            ActionKind::iter().filter(|action| !ActionKind::MENU.contains(action)).collect();
+        let missing: Vec<_> = ActionKind::ON_MEMBERS
+            .into_iter()
+            .filter(|action| !ActionKind::MENU.contains(action))
+            .collect();
         assert_eq!(missing, [ActionKind::Create]);
     }
 }

@@ -165,6 +165,15 @@ pub enum AppError {
     Busy {
         operation: OperationId,
     },
+    /// The operation that the caller waited for was aborted, was ended by another, or has paused
+    /// itself.
+    OperationStopped {
+        operation: OperationId,
+    },
+    /// Postgres failed while the caller waited for this operation, which goes on afterwards.
+    OperationUnseen {
+        operation: OperationId,
+    },
     /// A guard blocks the plan.
     #[cfg_attr(target_arch = "wasm32", serde(skip_deserializing))]
     Blocked {
@@ -399,6 +408,7 @@ impl AppError {
             | AppError::NoSuchGrant => 404,
             AppError::PlanOutdated
             | AppError::Busy { .. }
+            | AppError::OperationStopped { .. }
             | AppError::Blocked { .. }
             | AppError::PackageBlocked { .. }
             | AppError::OperatorBlocked { .. }
@@ -436,6 +446,7 @@ impl AppError {
             AppError::Starting
             | AppError::OidcUnavailable
             | AppError::CannotRecord
+            | AppError::OperationUnseen { .. }
             | AppError::ClusterUnreachable { .. }
             | AppError::EnsembleUnreachable { .. }
             | AppError::Unreachable => 503,

@@ -11,7 +11,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     EnsembleName, MyId, OperationId, Timestamp, Uid, Zxid,
+    access::Rights,
     actions::ActionKind,
+    actions::intent::Intent,
     plan::{Plan, Step},
 };
 pub use state::{ControlRequest, OperationState};
@@ -81,6 +83,60 @@ pub struct StepRecord {
     #[serde(default)]
     #[serde(rename = "made")]
     pub created_uid: Option<Uid>,
+    /// How far a step of a data operation has got.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub count: Option<StepCount>,
+    /// Set while such a step waits to try again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stall: Option<Stall>,
+}
+
+impl StepRecord {
+    pub const fn waiting(step: Step) -> Self {
+        Self {
+            step,
+            state: StepState::Waiting,
+            started_at: None,
+            ended_at: None,
+            checks: Vec::new(),
+            watermark: None,
+            created_uid: None,
+            count: None,
+            stall: None,
+        }
+    }
+}
+
+/// The znodes that a step has handled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StepCount {
+    pub done: u64,
+    pub total: Option<u64>,
+    /// The time left at the recent pace.
+    pub remaining_s: Option<u32>,
+}
+
+/// The reason that a step makes no progress.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stall {
+    pub since: Timestamp,
+    pub cause: FailureReason,
+}
+
+impl Operation {
+    /// Removes the paths of a data operation, unless these rights suffice to read them.
+    pub fn hide_paths(&mut self, rights: &Rights) {
+        let Intent::Data(data) = &mut self.plan.intent else { return };
+        if data.change.shows_paths(rights, &self.row.ensemble) {
+            return;
+        }
+        data.hide_paths();
+        self.plan.guards.clear();
+        let stalls = self.steps.iter_mut().filter_map(|record| record.stall.as_mut());
+        for failure in stalls.map(|stall| &mut stall.cause).chain(&mut self.failure) {
+            failure.hide_paths();
+        }
+    }
 }
 
 /// The level of an ensemble's data at a point in time.

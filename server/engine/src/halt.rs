@@ -1,6 +1,6 @@
 //! The reasons why work on an operation stops, temporarily or for good.
 
-use std::fmt;
+use std::{fmt, time::Duration};
 
 use menagerie_kubernetes::WriteError;
 use menagerie_model::operations::FailureReason;
@@ -16,6 +16,8 @@ pub(super) enum Halt {
     Paused,
     /// A guard no longer passes. The operation is paused until a user continues it.
     Blocked(FailureReason),
+    /// A step of a data operation waits. An engine leases it again after this time.
+    Deferred(Duration),
     /// A step failed.
     Failed(FailureReason),
     /// This replica is shutting down. The next engine resumes the operation.
@@ -38,6 +40,7 @@ impl fmt::Display for Halt {
             Halt::Aborted => f.write_str("was aborted"),
             Halt::Paused => f.write_str("was paused"),
             Halt::Blocked(failure) => write!(f, "was paused automatically: {failure:?}"),
+            Halt::Deferred(delay) => write!(f, "waits for {delay:?}"),
             Halt::Failed(failure) => write!(f, "failed: {failure:?}"),
             Halt::ShuttingDown => f.write_str("was released for shutdown"),
             Halt::LeaseLost => f.write_str("lost its lease"),

@@ -11,6 +11,7 @@ mod cluster_lease;
 mod conditions;
 mod contact;
 mod create;
+mod data;
 mod data_loss;
 mod delete;
 mod deployment;
@@ -46,6 +47,7 @@ mod trigger;
 mod upgrade;
 mod votes;
 mod wait;
+pub mod work;
 mod write;
 
 use std::{sync::Arc, time::Duration};
@@ -53,8 +55,9 @@ use std::{sync::Arc, time::Duration};
 use menagerie_core::{clock::Clock, config::Config, span};
 use menagerie_kubernetes::Clusters;
 use menagerie_model::Operation;
+use menagerie_model::addresses::BY_ADDRESS;
 use menagerie_state::{FleetState, metrics::Metrics};
-use menagerie_store::Store;
+use menagerie_store::{Room, Store};
 use tokio::{sync::Notify, task::JoinSet, time::timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument, error, info, warn};
@@ -64,7 +67,8 @@ use self::{halt::Halt, run::Run, services::Services};
 /// How often to look for operations left by dead replicas. Local requests wake the loop
 /// immediately.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// The limit per replica. Operations spend nearly all their time waiting.
+/// The limit per replica, for the operations on members and for data operations each. So no number
+/// of clean-ups delays a recovery.
 const MAX_CONCURRENT_OPERATIONS: usize = 32;
 
 /// The connections and state that operations run on.
@@ -86,11 +90,19 @@ impl Engine {
     pub async fn run(self, stop: CancellationToken) {
         let engine = Arc::new(self);
         let holder: Arc<str> = format!("{}-{}", std::process::id(), uuid::Uuid::now_v7()).into();
-        let mut running = JoinSet::new();
+        let (mut on_members, mut on_data) = (JoinSet::new(), JoinSet::new());
         while !stop.is_cancelled() {
-            while running.len() < MAX_CONCURRENT_OPERATIONS {
-                let Some(operation) = lease_next(&engine, &holder).await else { break };
+            // Made first, so that it sees an operation which is recorded during the query.
+            let woken = engine.wake.notified();
+            loop {
+                let room = Room {
+                    for_members: on_members.len() < MAX_CONCURRENT_OPERATIONS,
+                    for_data: on_data.len() < MAX_CONCURRENT_OPERATIONS,
+                };
+                let Some(operation) = lease_next(&engine, &holder, room).await else { break };
                 let span = span::operation(&operation.row.id, &operation.row.ensemble);
+                let running =
+                    if operation.row.action.is_data() { &mut on_data } else { &mut on_members };
                 running.spawn(
                     execute(engine.clone(), holder.clone(), operation, stop.clone())
                         .instrument(span),
@@ -98,12 +110,15 @@ impl Engine {
             }
             tokio::select! {
                 () = stop.cancelled() => {}
-                Some(result) = running.join_next(), if !running.is_empty() => log_join_error(result),
-                _ = timeout(POLL_INTERVAL, engine.wake.notified()) => {}
+                Some(result) = on_members.join_next() => log_join_error(result),
+                Some(result) = on_data.join_next() => log_join_error(result),
+                _ = timeout(POLL_INTERVAL, woken) => {}
             }
         }
-        while let Some(result) = running.join_next().await {
-            log_join_error(result);
+        for mut running in [on_members, on_data] {
+            while let Some(result) = running.join_next().await {
+                log_join_error(result);
+            }
         }
     }
 
@@ -112,17 +127,21 @@ impl Engine {
     }
 }
 
-async fn lease_next(engine: &Engine, holder: &str) -> Option<Operation> {
+async fn lease_next(engine: &Engine, holder: &str, room: Room) -> Option<Operation> {
     let duration = heartbeat::lease_duration(&engine.config.operation);
     // In a cluster that isn't synced yet, or isn't configured on this replica, every ensemble would
     // appear to be gone.
-    let ready_clusters: Vec<String> = engine
+    let mut ready_clusters: Vec<String> = engine
         .clusters
         .iter()
         .filter(|cluster| cluster.state().ready)
         .map(|cluster| cluster.name().to_owned())
         .collect();
-    match engine.store.lease_next(holder, engine.clock.now(), duration, &ready_clusters).await {
+    if engine.state.is_listed(BY_ADDRESS) {
+        ready_clusters.push(BY_ADDRESS.to_owned());
+    }
+    match engine.store.lease_next(holder, engine.clock.now(), duration, &ready_clusters, room).await
+    {
         Ok(leased) => leased,
         Err(error) if error.is_unavailable() => None,
         Err(error) => {
@@ -147,17 +166,21 @@ async fn execute(
 ) {
     let id = operation.row.id.clone();
     let name = operation.row.ensemble.clone();
-    info!(
-        operation.id = %id,
-        ensemble.name = %name,
-        "running {} on `{name}`",
-        operation.row.action.into_str()
-    );
+    let is_data = operation.row.action.is_data();
+    // A step that waits is leased again and again.
+    if !is_data || operation.steps.iter().all(|record| record.started_at.is_none()) {
+        info!(
+            operation.id = %id,
+            ensemble.name = %name,
+            "running {} on `{name}`",
+            operation.row.action.into_str()
+        );
+    }
     let mut run = Run::new(&engine, &holder, operation, &stop);
     let halt = tokio::select! {
         biased;
         () = heartbeat::renew_until_lost(&engine, &holder, &id) => Halt::LeaseLost,
-        () = cluster_lease::renew_until_lost(&engine, &name, &id) => Halt::LeaseLost,
+        () = cluster_lease::renew_until_lost(&engine, &name, &id), if !is_data => Halt::LeaseLost,
         halt = run.finish() => halt,
     };
     match &halt {
@@ -167,6 +190,7 @@ async fn execute(
                 "lost the lease of operation {id}: this replica stops working on it"
             )
         }
+        Halt::Deferred(_) => {}
         halt => info!(operation.id = %id, ensemble.name = %name, "operation {id} {halt}"),
     }
     engine.notify_operations_changed();

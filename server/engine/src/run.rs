@@ -40,6 +40,7 @@ pub(super) struct Run<'a> {
     pub id: OperationId,
     pub name: EnsembleName,
     pub plan: Plan,
+    pub reason: String,
     pub requested_by: String,
     pub requested_at: Timestamp,
 
@@ -87,6 +88,7 @@ impl<'a> Run<'a> {
             id: operation.row.id,
             name: operation.row.ensemble,
             plan: Plan { uid: created_uid.unwrap_or(operation.plan.uid), ..operation.plan },
+            reason: operation.reason,
             requested_by: operation.row.requested_by,
             requested_at: operation.row.requested_at,
             progress: Progress {

@@ -11,6 +11,7 @@ use menagerie_kubernetes::{
 };
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member, MyId, OperationId, Zxid,
+    actions::data::DataStep,
     actions::{
         adoption::AdoptionFact,
         intent::Intent,
@@ -25,10 +26,18 @@ use menagerie_planner::replace::MemberResources;
 use menagerie_zookeeper::session::Hosts;
 use secrecy::SecretString;
 
-/// The work of steps that plans, pages or backups need too. None of it authorizes: the operation
-/// was authorized when it was recorded.
+use crate::work::{StepResult, Work};
+
+/// The work of steps that plans, pages or backups need too. Only the steps of data operations
+/// authorize: the others were authorized when they were recorded.
 #[async_trait]
 pub trait Services: Send + Sync {
+    /// Runs a step of a data operation, with the present permissions of its requester.
+    async fn run_data_step(&self, work: &Work, step: &DataStep) -> StepResult;
+
+    /// Takes back what an aborted data operation must not leave behind.
+    async fn clean_up_data_operation(&self, work: &Work) -> StepResult;
+
     /// Returns the members to try, in order, with the handles that keep them reachable.
     async fn hosts_of(&self, name: &EnsembleName) -> Hosts;
 

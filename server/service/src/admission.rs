@@ -3,6 +3,7 @@
 pub(crate) mod direct;
 pub(crate) mod event;
 pub(crate) mod file;
+pub(crate) mod operation;
 mod payload;
 
 use std::sync::Arc;
@@ -20,7 +21,9 @@ use menagerie_model::{
     self_service::policy::{PolicyDecision, Timing},
     timestamp::DAY,
 };
+use menagerie_state::metrics::Metrics;
 use menagerie_store::Store;
+use tokio::sync::Notify;
 use tracing::warn;
 use typed_builder::TypedBuilder;
 
@@ -50,6 +53,8 @@ pub(crate) enum Admission {
 pub struct AdmissionService {
     clock: Clock,
     store: Store,
+    metrics: Arc<Metrics>,
+    operations_wake: Arc<Notify>,
     lookup: Arc<Lookup>,
     audit: Arc<AuditService>,
     access: Arc<AccessService>,

@@ -22,7 +22,7 @@ use menagerie_model::{
     form_field::{Field, FieldError},
     operations::{ControlRequest, OperationRow, OperationState, query::OperationQuery},
 };
-use menagerie_state::{FleetState, metrics::Metrics};
+use menagerie_state::FleetState;
 use menagerie_store::{AuditIntent, ControlOutcome, OperationList, Store};
 use menagerie_view::{
     actions::{create::CreateForm, input::ActionInput},
@@ -51,7 +51,6 @@ pub struct OperationService {
     clock: Clock,
     store: Store,
     state: Arc<FleetState>,
-    metrics: Arc<Metrics>,
     operations_wake: Arc<Notify>,
     lookup: Arc<Lookup>,
     policies: Arc<PolicyService>,
@@ -161,11 +160,7 @@ impl OperationService {
         control: ControlRequest,
     ) -> Result<()> {
         let operation = self.visible_operation(cx, id).await?;
-        // An adoption must end before it can be undone.
-        let precedes_undo =
-            (operation.row.action, control) == (ActionKind::Adopt, ControlRequest::Abort);
-        let kind = if precedes_undo { ActionKind::UndoAdoption } else { operation.row.action };
-        cx.authorize(kind.descriptor().verb, &operation.row.ensemble)?;
+        authorize_control(cx, &operation, control)?;
         let action = match control {
             ControlRequest::Pause => AuditAction::Pause,
             ControlRequest::Continue => AuditAction::Continue,
@@ -193,13 +188,16 @@ impl OperationService {
         cx: &RequestContext,
         id: &OperationId,
     ) -> Result<OperationPage> {
-        let operation = self.visible_operation(cx, id).await?;
+        let mut operation = self.visible_operation(cx, id).await?;
+        operation.hide_paths(&cx.rights());
         let status =
             self.state.statuses.find(&operation.row.ensemble).map(|row| (*row.status).clone());
         let has_failed =
             matches!(operation.row.state, OperationState::Failed | OperationState::Aborted);
         let recovery = match &status {
-            Some(status) if has_failed => self.actions.recovery_action(status),
+            Some(status) if has_failed && !operation.row.action.is_data() => {
+                self.actions.recovery_action(status)
+            }
             _ => None,
         };
         Ok(OperationPage { operation, status, frame: None, recovery, now: self.clock.now() })
@@ -253,4 +251,26 @@ impl OperationService {
             Err(not_found())
         }
     }
+}
+
+/// Whoever could start an operation controls it. An administrator can also stop a data operation.
+fn authorize_control(
+    cx: &RequestContext,
+    operation: &menagerie_model::Operation,
+    control: ControlRequest,
+) -> Result<()> {
+    let name = &operation.row.ensemble;
+    let verb = match (operation.plan.intent.data(), operation.row.action, control) {
+        (Some(data), ..) if data.change.is_permitted(&cx.rights(), name) => return Ok(()),
+        (Some(_), action, ControlRequest::Continue) => {
+            return Err(Error::forbidden(action.descriptor().verb));
+        }
+        (Some(_), ..) => Verb::Admin,
+        // An adoption must end before it can be undone.
+        (None, ActionKind::Adopt, ControlRequest::Abort) => {
+            ActionKind::UndoAdoption.descriptor().verb
+        }
+        (None, action, _) => action.descriptor().verb,
+    };
+    cx.authorize(verb, name)
 }

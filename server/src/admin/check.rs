@@ -210,7 +210,7 @@ fn describe_allowed_actions(missing: &[Permission]) -> String {
             .any(|permission| missing.contains(permission))
     };
     let (allowed, denied): (Vec<ActionKind>, Vec<ActionKind>) =
-        ActionKind::iter().partition(allowed);
+        ActionKind::ON_MEMBERS.into_iter().partition(allowed);
     let names = |actions: &[ActionKind]| {
         actions.iter().map(|action| action.into_str()).collect::<Vec<_>>().join(", ")
     };

@@ -116,6 +116,7 @@ const fn from_action(action: ActionKind) -> Option<Maintenance> {
         | ActionKind::UndoAdoption => Maintenance::Changing,
         // An expansion stops no member, and the outage that a recovery ends is real.
         ActionKind::ExpandVolumes | ActionKind::Recover => return None,
+        ActionKind::Data(_) => return None,
     })
 }
 

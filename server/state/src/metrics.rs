@@ -92,7 +92,7 @@ impl Metrics {
             "Time until a probe completes or fails.",
             self.probe_seconds.clone(),
         );
-        let actions = ActionKind::iter()
+        let actions = ActionKind::all()
             .map(|action| format!("`{}`", action.into_str()))
             .collect::<Vec<_>>()
             .join(", ");

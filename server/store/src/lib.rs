@@ -54,8 +54,8 @@ pub use idempotency::{KeyState, StoredResponse};
 use menagerie_model::Uid;
 pub use moves::{StoredMove, TargetMark};
 pub use operations::{
-    BeginError, BeginOptions, ControlOutcome, Lease, NewOperation, OperationList, OperationOutcome,
-    Progress,
+    BeginError, BeginOptions, ControlOutcome, Lease, Leaseholder, NewOperation, OperationList,
+    OperationOutcome, Progress, Room,
 };
 pub use requests::{
     Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter,

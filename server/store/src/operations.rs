@@ -6,8 +6,11 @@ mod control_request;
 mod finish;
 mod lease;
 mod list;
+mod lock;
 mod record;
 
+pub use lease::Room;
+pub(crate) use lease::{is_held, parse_uuid};
 pub use list::OperationList;
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
@@ -16,7 +19,7 @@ use menagerie_model::{
     self_service::capacity::{CapacityClaim, CeilingExceeded},
 };
 
-use super::{AuditedNotice, Error, StoredRequest};
+use super::{AuditedNotice, Error, Principal, StoredRequest};
 
 /// A checked plan that a user has confirmed.
 #[derive(Clone, Debug)]
@@ -39,12 +42,16 @@ pub struct BeginOptions {
     /// The request that starts the operation, in its new state.
     pub request: Option<StoredRequest>,
     pub events: Vec<AuditedNotice>,
+    /// The account whose permissions a data operation uses.
+    pub requester: Option<Principal>,
+    /// The data operation that starts this one as one of its steps, and so isn't ended by it.
+    pub parent: Option<OperationId>,
 }
 
 /// The reason why an operation wasn't created.
 #[derive(Debug, thiserror::Error)]
 pub enum BeginError {
-    /// Another operation is open on the ensemble.
+    /// Another operation is open on the members, or on the same znodes.
     #[error("operation {0} holds the ensemble")]
     Busy(OperationId),
     #[error("a ceiling would be exceeded")]
@@ -65,6 +72,14 @@ pub enum Lease {
     /// Another engine took over, or the operation ended. Nothing was written, and the engine must
     /// stop.
     Lost,
+}
+
+/// An engine's hold on an operation. A step's own writes to Postgres name it, so that they fail
+/// once the operation has ended or another engine has taken over.
+#[derive(Clone, Debug)]
+pub struct Leaseholder {
+    pub operation: OperationId,
+    pub holder: String,
 }
 
 /// An operation's progress, saved after each step and while the engine waits.

@@ -14,7 +14,8 @@ use menagerie_model::{
     plan::{Plan, PlanVerdict, PlannedStep, Step},
 };
 use menagerie_store::{
-    AuditIntent, BeginError, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress, Store,
+    AuditIntent, BeginError, ControlOutcome, Lease, NewOperation, OperationOutcome, Progress, Room,
+    Store,
 };
 
 use crate::support::postgres::TestDatabase;
@@ -171,7 +172,7 @@ async fn operation_is_leased_to_only_one_engine() {
         let store = db.store.clone();
         tokio::spawn(async move {
             store
-                .lease_next(&format!("engine-{i}"), at(1), LEASE_DURATION, &clusters())
+                .lease_next(&format!("engine-{i}"), at(1), LEASE_DURATION, &clusters(), Room::ANY)
                 .await
                 .unwrap()
         })
@@ -189,16 +190,28 @@ async fn operation_is_leased_to_only_one_engine() {
 async fn expired_lease_is_taken_over_by_another_engine() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let operation =
-        db.store.lease_next("killed", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let operation = db
+        .store
+        .lease_next("killed", at(1), LEASE_DURATION, &clusters(), Room::ANY)
+        .await
+        .unwrap()
+        .unwrap();
     db.store.save_progress(&id, "killed", &progress(&operation, 1)).await.unwrap();
     // A replica whose clock is ahead waits as long as the others.
     assert!(
-        db.store.lease_next("next", at(3000), LEASE_DURATION, &clusters()).await.unwrap().is_none()
+        db.store
+            .lease_next("next", at(3000), LEASE_DURATION, &clusters(), Room::ANY)
+            .await
+            .unwrap()
+            .is_none()
     );
     age_leases(&db, 31).await;
-    let resumed =
-        db.store.lease_next("next", at(32), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let resumed = db
+        .store
+        .lease_next("next", at(32), LEASE_DURATION, &clusters(), Room::ANY)
+        .await
+        .unwrap()
+        .unwrap();
     assert_eq!(
         (resumed.row.done, resumed.started_at, resumed.longest_leaderless_ms),
         (1, Some(at(1)), Some(1840))
@@ -226,13 +239,17 @@ async fn operation_is_leased_only_for_configured_cluster() {
     begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
     assert!(
         db.store
-            .lease_next("configured anew", at(1), LEASE_DURATION, &["beta".to_owned()])
+            .lease_next("configured anew", at(1), LEASE_DURATION, &["beta".to_owned()], Room::ANY)
             .await
             .unwrap()
             .is_none()
     );
     assert!(
-        db.store.lease_next("not yet", at(1), LEASE_DURATION, &clusters()).await.unwrap().is_some()
+        db.store
+            .lease_next("not yet", at(1), LEASE_DURATION, &clusters(), Room::ANY)
+            .await
+            .unwrap()
+            .is_some()
     );
 }
 
@@ -250,7 +267,7 @@ async fn unreadable_operation_is_not_leased_and_blocks_no_other() {
 
     assert_eq!(
         db.store
-            .lease_next("older", at(1), LEASE_DURATION, &clusters())
+            .lease_next("older", at(1), LEASE_DURATION, &clusters(), Room::ANY)
             .await
             .unwrap()
             .unwrap()
@@ -259,7 +276,11 @@ async fn unreadable_operation_is_not_leased_and_blocks_no_other() {
         readable
     );
     assert!(
-        db.store.lease_next("older", at(2), LEASE_DURATION, &clusters()).await.unwrap().is_none()
+        db.store
+            .lease_next("older", at(2), LEASE_DURATION, &clusters(), Room::ANY)
+            .await
+            .unwrap()
+            .is_none()
     );
     let after: String =
         sqlx::query_scalar("select operation::text from operation where namespace <> 'other'")
@@ -274,7 +295,11 @@ async fn unreadable_operation_is_not_leased_and_blocks_no_other() {
 async fn unknown_control_request_pauses_the_operation() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    db.store.lease_next("older", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    db.store
+        .lease_next("older", at(1), LEASE_DURATION, &clusters(), Room::ANY)
+        .await
+        .unwrap()
+        .unwrap();
     let newer_schema = "alter table operation drop constraint operation_wish_check; update \
         operation set wish = 'roll_back'";
     sqlx::raw_sql(newer_schema).execute(&db.pool).await.unwrap();
@@ -286,7 +311,7 @@ async fn unknown_control_request_pauses_the_operation() {
     db.store.release_lease(&id, "older").await.unwrap();
     let resumed = db
         .store
-        .lease_next("next", at(2), LEASE_DURATION, &clusters())
+        .lease_next("next", at(2), LEASE_DURATION, &clusters(), Room::ANY)
         .await
         .unwrap()
         .expect("it may be at an unsafe step");
@@ -296,7 +321,11 @@ async fn unknown_control_request_pauses_the_operation() {
         sqlx::query_scalar("select wish from operation").fetch_one(&db.pool).await.unwrap();
     assert_eq!(request, "roll_back");
     assert!(
-        db.store.lease_next("next", at(3), LEASE_DURATION, &clusters()).await.unwrap().is_none()
+        db.store
+            .lease_next("next", at(3), LEASE_DURATION, &clusters(), Room::ANY)
+            .await
+            .unwrap()
+            .is_none()
     );
     assert_eq!(db.store.unreadable.counts(), [("operation", 1)]);
 }
@@ -305,24 +334,40 @@ async fn unknown_control_request_pauses_the_operation() {
 async fn lease_is_extended_by_renewal_and_freed_by_release() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    db.store.lease_next("a", at(1), LEASE_DURATION, &clusters(), Room::ANY).await.unwrap().unwrap();
     age_leases(&db, 29).await;
     assert_eq!(
         db.store.renew_lease(&id, "a", LEASE_DURATION).await.unwrap(),
         Lease::Held { control_request: None }
     );
     age_leases(&db, 29).await;
-    assert!(db.store.lease_next("b", at(40), LEASE_DURATION, &clusters()).await.unwrap().is_none());
+    assert!(
+        db.store
+            .lease_next("b", at(40), LEASE_DURATION, &clusters(), Room::ANY)
+            .await
+            .unwrap()
+            .is_none()
+    );
     db.store.release_lease(&id, "a").await.unwrap();
-    assert!(db.store.lease_next("b", at(41), LEASE_DURATION, &clusters()).await.unwrap().is_some());
+    assert!(
+        db.store
+            .lease_next("b", at(41), LEASE_DURATION, &clusters(), Room::ANY)
+            .await
+            .unwrap()
+            .is_some()
+    );
 }
 
 #[tokio::test]
 async fn finishing_operation_records_audit_outcome() {
     let db = TestDatabase::new().await;
     let id = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
-    let operation =
-        db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let operation = db
+        .store
+        .lease_next("a", at(1), LEASE_DURATION, &clusters(), Room::ANY)
+        .await
+        .unwrap()
+        .unwrap();
     let outcome =
         OperationOutcome::Failed(FailureReason::KubernetesRefused { message: "quota".into() });
     db.store.finish(&id, "a", &outcome, &progress(&operation, 1), at(60)).await.unwrap();
@@ -357,20 +402,32 @@ async fn control_requests_reach_engine_between_steps() {
         db.store.set_control_request(&id, request, &intent).await.unwrap()
     };
     assert_eq!(request(ControlRequest::Continue, 1).await, ControlOutcome::InvalidState);
-    let operation =
-        db.store.lease_next("a", at(1), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let operation = db
+        .store
+        .lease_next("a", at(1), LEASE_DURATION, &clusters(), Room::ANY)
+        .await
+        .unwrap()
+        .unwrap();
     assert_eq!(request(ControlRequest::Pause, 2).await, ControlOutcome::Recorded);
     let lease = db.store.save_progress(&id, "a", &progress(&operation, 1)).await.unwrap();
     assert_eq!(lease, Lease::Held { control_request: Some(ControlRequest::Pause) });
     db.store.pause_operation(&id, "a", None).await.unwrap();
     assert_eq!(find(&db.store, &id).await.row.state, OperationState::Paused);
     assert!(
-        db.store.lease_next("a", at(3), LEASE_DURATION, &clusters()).await.unwrap().is_none(),
+        db.store
+            .lease_next("a", at(3), LEASE_DURATION, &clusters(), Room::ANY)
+            .await
+            .unwrap()
+            .is_none(),
         "a paused operation waits for a user"
     );
     assert_eq!(request(ControlRequest::Continue, 4).await, ControlOutcome::Recorded);
-    let resumed =
-        db.store.lease_next("b", at(5), LEASE_DURATION, &clusters()).await.unwrap().unwrap();
+    let resumed = db
+        .store
+        .lease_next("b", at(5), LEASE_DURATION, &clusters(), Room::ANY)
+        .await
+        .unwrap()
+        .unwrap();
     assert_eq!((resumed.control_request, resumed.row.state), (None, OperationState::Running));
     assert_eq!(request(ControlRequest::Abort, 6).await, ControlOutcome::Recorded);
     db.store
@@ -443,7 +500,8 @@ async fn aborted_recreation_in_a_removed_cluster_is_leased_after_a_day() {
             "update operation set asked_at = now() - make_interval(hours => $1), wish = $2",
         );
         age.bind(hours).bind(wish).execute(&db.pool).await.unwrap();
-        let leased = db.store.lease_next("elsewhere", at(1), LEASE_DURATION, &[]).await.unwrap();
+        let leased =
+            db.store.lease_next("elsewhere", at(1), LEASE_DURATION, &[], Room::ANY).await.unwrap();
         assert_eq!(leased.is_some(), is_leased, "{wish:?} after {hours} hours");
     }
 }

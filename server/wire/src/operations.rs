@@ -195,6 +195,8 @@ pub enum FailureKind {
     PodNotAsWritten,
     ImageNotPulled,
     RestoreFailed,
+    DataRefused,
+    Superseded,
 }
 
 impl From<&FailureReason> for FailureKind {
@@ -214,6 +216,8 @@ impl From<&FailureReason> for FailureKind {
             FailureReason::PodNotAsWritten { .. } => Self::PodNotAsWritten,
             FailureReason::ImageNotPulled { .. } => Self::ImageNotPulled,
             FailureReason::RestoreFailed { .. } => Self::RestoreFailed,
+            FailureReason::DataRefused { .. } => Self::DataRefused,
+            FailureReason::Superseded { .. } => Self::Superseded,
         }
     }
 }

@@ -79,7 +79,9 @@ impl Problem {
             _ => None,
         };
         let operation = match kind {
-            AppError::Busy { operation } => Some(operation.0.clone()),
+            AppError::Busy { operation }
+            | AppError::OperationStopped { operation }
+            | AppError::OperationUnseen { operation } => Some(operation.0.clone()),
             _ => None,
         };
         let request_id = match kind {

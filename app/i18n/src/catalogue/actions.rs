@@ -4,6 +4,7 @@ mod admission;
 mod adoption;
 pub(super) mod configure;
 pub(super) mod create;
+pub(super) mod data;
 pub(super) mod data_at_risk;
 pub(super) mod delete;
 mod deployment;

@@ -13,6 +13,7 @@ use super::{
     actions::{data_at_risk, expand_volumes, guard::GUARDS, names, plan::PLAN, restart, restore},
     ensemble::owner,
     fleet::FLEET,
+    problem::PROBLEM,
     time::TIME,
 };
 use crate::{
@@ -137,6 +138,7 @@ fn step_result(step: &Step, took: &str) -> String {
         Step::Adoption(_)
         | Step::Security(_)
         | Step::Restore(_)
+        | Step::Data(_)
         | Step::AwaitDeployment { .. }
         | Step::AwaitSettings { .. } => {
             message!("Done after {took}", "{took}后完成")
@@ -439,6 +441,15 @@ fn failure(failure: &FailureReason) -> String {
         FailureReason::PodNotAsWritten { pod, actual } => {
             message!("{pod} has unexpected values: {actual}.", "{pod} 的值与写入的不同：{actual}。")
         }
+        FailureReason::DataRefused { error: Some(error) } => (PROBLEM.describe)(error).message,
+        FailureReason::DataRefused { error: None } => message!(
+            "Only those who may read its znodes see the reason.",
+            "只有可以读取其 znode 的人才能看到原因。"
+        ),
+        FailureReason::Superseded { by } => message!(
+            "It was ended by operation {by}, which replaces or removes the same znodes.",
+            "已被操作 {by} 终止，该操作会替换或删除相同的 znode。"
+        ),
         FailureReason::RestoreFailed { reason, has_switched } => {
             restore::failure(reason, *has_switched)
         }

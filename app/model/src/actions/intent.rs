@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::restart::RestartBy;
+use super::{data::DataIntent, restart::RestartBy};
 use crate::{
     EnsembleName, MyId, QuorumBar, Timestamp,
     actions::{
@@ -88,6 +88,8 @@ pub enum Intent {
     Recover {
         lost: Vec<MyId>,
     },
+    /// Change data, and leave the members alone.
+    Data(Box<DataIntent>),
 }
 
 impl Intent {
@@ -114,6 +116,7 @@ impl Intent {
             | Self::ExpandVolumes { .. }
             | Self::Start
             | Self::Repair
+            | Self::Data(_)
             | Self::UndoAdoption => false,
         }
     }
@@ -128,6 +131,10 @@ impl Intent {
             Some(myid) => Intent::RestartMember { myid },
             None => Intent::Restart { by },
         }
+    }
+
+    pub fn data(&self) -> Option<&DataIntent> {
+        if let Intent::Data(data) = self { Some(data) } else { None }
     }
 
     pub fn setting_changes(&self) -> &[SettingChange] {
@@ -170,6 +177,7 @@ impl Intent {
             Intent::Security(_) => ActionKind::Security,
             Intent::Restore { .. } => ActionKind::Restore,
             Intent::Recover { .. } => ActionKind::Recover,
+            Intent::Data(data) => ActionKind::Data(data.change.action()),
         }
     }
 }

@@ -5,7 +5,9 @@ use strum::IntoStaticStr;
 
 use super::{Condition, DataWatermark};
 use crate::{
+    OperationId,
     ensemble::{driver::DriverKind, operator_problem::OperatorProblem},
+    error::AppError,
     plan::GuardFact,
 };
 
@@ -88,4 +90,38 @@ pub enum FailureReason {
         reason: String,
         has_switched: bool,
     },
+    /// A step of a data operation met this error. `None` for those who may not read its paths.
+    DataRefused {
+        error: Option<Box<AppError>>,
+    },
+    /// That operation has taken over the znodes that this one was changing.
+    Superseded {
+        by: OperationId,
+    },
+}
+
+impl From<AppError> for FailureReason {
+    fn from(error: AppError) -> Self {
+        match error {
+            AppError::Blocked { fact } => Self::GuardFailed { fact: *fact },
+            AppError::NoEnsemble { .. } => Self::EnsembleGone,
+            error => Self::DataRefused { error: Some(Box::new(error)) },
+        }
+    }
+}
+
+impl FailureReason {
+    /// Returns the kind under which the audit records it.
+    pub fn audit_kind(&self) -> &'static str {
+        match self {
+            Self::DataRefused { error: Some(error) } => error.into_str(),
+            other => other.into_str(),
+        }
+    }
+
+    pub(super) fn hide_paths(&mut self) {
+        if let Self::DataRefused { error } = self {
+            *error = None;
+        }
+    }
 }

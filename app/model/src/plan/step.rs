@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::deployed_settings::DeployedSettings;
 use crate::{
     EnsembleName, MyId, QuorumBar, Uid,
+    actions::data::DataStep,
     actions::{
         adoption::AdoptionStep,
         expand_volumes::GrowingClaim,
@@ -153,6 +154,8 @@ pub enum Step {
     Security(SecurityStep),
     /// Run one step of a restore or a recovery.
     Restore(RestoreStep),
+    /// Run one step of a data operation.
+    Data(DataStep),
     /// Wait until Helm or GitOps has written a template with this version, and check what else it
     /// has changed.
     AwaitDeployment { version: String, replicas: u16 },

@@ -80,6 +80,10 @@ pub struct ZnodeEffect {
     /// The number of znodes whose data or ACL is replaced.
     pub changed: u64,
     pub deleted: u64,
+    /// The stored selection, if the change runs as an operation. The counts are then those at the
+    /// time of the request, as far as they were read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub job: Option<String>,
 }
 
 /// A PersistentVolumeClaim. The UID tells it from a later one of the same name.

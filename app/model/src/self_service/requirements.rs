@@ -79,6 +79,8 @@ impl Intent {
             // No ceiling may stand in the way of a recovery. Stopped members, and the volumes that
             // would replace theirs, count already.
             Self::Recover { lost: _ } => Requirements { rules: vec![Restore, Replace], ..base },
+            // Its subject checks the roles and rules, which depend on paths.
+            Self::Data(_) => base,
             Self::Start | Self::Repair | Self::Replace { myid: _ } => base,
             Self::Restart { by: _ }
             | Self::RestartMember { myid: _ }

@@ -1,11 +1,13 @@
 //! Znode changes: the actions, their forms and their blockers.
 
 mod blocker;
+mod filter;
 mod mode;
 mod quota;
 
 pub use blocker::{ImportFileError, NoUndo, ZnodeBlocker, ZnodeInputError, ZnodeOwner};
 
+pub use filter::ClearFilter;
 pub use mode::ZnodeMode;
 pub use quota::{Quota, QuotaLimit, QuotaLimits};
 

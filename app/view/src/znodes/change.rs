@@ -11,13 +11,14 @@ pub mod summary;
 use menagerie_model::{
     Timestamp,
     access::Verb,
+    znodes::change::ClearFilter,
     znodes::{
         Acl, ZnodePath,
         change::{QuotaLimits, ZnodeMode},
     },
 };
 
-use self::{action::ZnodeAction, clear::ClearFilter};
+use self::action::ZnodeAction;
 
 /// A requested change. A recursive one carries the number of znodes that the user saw in the
 /// subtree.

@@ -4,7 +4,7 @@ use menagerie_model::{operations::StepState, plan::Step};
 
 use super::Run;
 use crate::{
-    adopt, create, data_loss, delete, deployment, expand_volumes,
+    adopt, create, data, data_loss, delete, deployment, expand_volumes,
     halt::Halt,
     observers, operator_scale, outage, pods,
     recreate::{self, Change},
@@ -100,6 +100,7 @@ impl Run<'_> {
                 )
                 .await
             }
+            Step::Data(step) => Box::pin(data::run_step(self, &step)).await,
             Step::Adoption(step) => Box::pin(adopt::run_step(self, &step)).await,
             Step::Security(step) => Box::pin(security::run_step(self, &step)).await,
             Step::Restore(step) => Box::pin(restore::run_step(self, &step)).await,

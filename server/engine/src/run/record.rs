@@ -7,9 +7,10 @@ use menagerie_core::{clock::Clock, error::LogError};
 use menagerie_model::{
     EnsembleName, Operation, Timestamp,
     operations::{ControlRequest, OperationState, StepState},
+    plan::Step,
 };
 use menagerie_state::FleetState;
-use menagerie_store::{Lease, OperationOutcome, Progress};
+use menagerie_store::{Lease, Leaseholder, OperationOutcome, Progress};
 use tokio::time::sleep;
 use tracing::warn;
 
@@ -30,6 +31,10 @@ impl<'a> Recorder<'a> {
 }
 
 impl Run<'_> {
+    pub fn leaseholder(&self) -> Leaseholder {
+        Leaseholder { operation: self.id.clone(), holder: self.recorder.holder.to_owned() }
+    }
+
     /// Saves the progress and returns any pending control request. Waits while Postgres is
     /// unavailable, because nothing may be done without a record.
     pub async fn save(&mut self) -> Result<Option<ControlRequest>, Halt> {
@@ -73,6 +78,9 @@ impl Run<'_> {
                 }
                 // The step will restart with its checks. Its evidence so far stays on the page.
                 Halt::Blocked(_) => record.state = StepState::Waiting,
+                Halt::Paused if matches!(record.step, Step::Data(_)) => {
+                    record.state = StepState::Waiting
+                }
                 _ => {}
             }
         }
@@ -102,7 +110,11 @@ impl Run<'_> {
             Halt::Succeeded => OperationState::Succeeded,
             Halt::Failed(_) => OperationState::Failed,
             Halt::Aborted => OperationState::Aborted,
-            Halt::Paused | Halt::Blocked(_) | Halt::ShuttingDown | Halt::LeaseLost => return,
+            Halt::Paused
+            | Halt::Blocked(_)
+            | Halt::Deferred(_)
+            | Halt::ShuttingDown
+            | Halt::LeaseLost => return,
         };
         self.recorder.engine.metrics.record_operation_end(self.plan.intent.action(), state);
     }
@@ -125,6 +137,7 @@ impl Run<'_> {
                     .ok_or_warn("could not release the lease before shutting down");
                 return Ok(Lease::Held { control_request: None });
             }
+            Halt::Deferred(delay) => return store.defer_operation(&self.id, holder, *delay).await,
             Halt::Paused => return store.pause_operation(&self.id, holder, None).await,
             Halt::Blocked(failure) => {
                 return store.pause_operation(&self.id, holder, Some(failure)).await;

@@ -12,7 +12,7 @@ use tokio::time::Instant;
 use tracing::Instrument;
 
 use super::Run;
-use crate::{cluster_lease, halt::Halt, restore};
+use crate::{cluster_lease, data, halt::Halt, restore};
 
 const ABORT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -21,10 +21,15 @@ impl Run<'_> {
     pub async fn finish(&mut self) -> Halt {
         let halt = self.run_steps().await;
         let halt = Box::pin(restore::release_members(self, halt)).await;
-        if !matches!(halt, Halt::ShuttingDown | Halt::LeaseLost) {
+        let halt = Box::pin(data::clean_up(self, halt)).await;
+        if self.locks_members() && !matches!(halt, Halt::ShuttingDown | Halt::LeaseLost) {
             cluster_lease::release(self).await;
         }
         self.record_outcome(halt).await
+    }
+
+    fn locks_members(&self) -> bool {
+        self.plan.intent.data().is_none()
     }
 
     async fn run_steps(&mut self) -> Halt {
@@ -39,6 +44,7 @@ impl Run<'_> {
                 return halt;
             }
             if !has_cluster_lease
+                && self.locks_members()
                 && !self.must_finish_step()
                 && let Err(halt) = cluster_lease::acquire(self).await
             {

@@ -125,6 +125,8 @@ mod tests {
             checks: Vec::new(),
             watermark,
             created_uid: None,
+            count: None,
+            stall: None,
         };
         let steps =
             [record(5, Some(DataWatermark { zxid: Zxid(7), znodes: 1234 })), record(4, None)];

@@ -41,6 +41,8 @@ fn records(steps: &[Step]) -> Vec<StepRecord> {
         checks: vec![],
         watermark: None,
         created_uid: None,
+        count: None,
+        stall: None,
     };
     steps.iter().map(record).collect()
 }

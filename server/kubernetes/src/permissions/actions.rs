@@ -368,6 +368,7 @@ const POD_TEMPLATE_OPEN_SAOLA: &[Permission] = &[
 /// Returns the permissions that an action needs with this driver.
 pub const fn required_permissions(action: ActionKind, driver: DriverKind) -> &'static [Permission] {
     match (action, driver) {
+        (ActionKind::Data(_), _) => &[],
         (ActionKind::Restart, _) => RESTART,
         (ActionKind::Scale, DriverKind::Pravega) => SCALE_PRAVEGA,
         (ActionKind::Scale, DriverKind::Stackable) => SCALE_STACKABLE,
@@ -464,7 +465,8 @@ pub(super) fn all_permissions() -> BTreeSet<Permission> {
     let others = [PORT_FORWARD, EVICT, READ_LOG, LIST_CHROOTS, EXEC, GET_NAMESPACE]
         .into_iter()
         .chain(PERMISSIONS);
-    ActionKind::iter()
+    ActionKind::ON_MEMBERS
+        .into_iter()
         .flat_map(for_action)
         .chain(restarts)
         .chain(MANAGE_NETWORK_POLICY)

@@ -46,6 +46,7 @@ fn label(step: &Step) -> String {
         Step::RestoreSettings { changes, .. } => format!("{} settings back", changes.len()),
         Step::ReplacePods { pods } => format!("replace {} pods", pods.len()),
         Step::SaveTenants { .. } => "save tenants".into(),
+        Step::Data(step) => format!("{step:?}"),
         Step::SaveMemberData { myid, .. } => format!("save {myid}"),
         Step::ReplaceMember { lost } => format!("replace {}", lost.myid),
         Step::ExpandClaims { claims, .. } => format!("expand {} claims", claims.len()),

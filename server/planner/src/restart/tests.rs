@@ -257,6 +257,8 @@ fn records(plan: &Plan) -> Vec<StepRecord> {
         checks: vec![],
         watermark: None,
         created_uid: None,
+        count: None,
+        stall: None,
     };
     plan.steps.iter().map(|planned| record(&planned.step)).collect()
 }

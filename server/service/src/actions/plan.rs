@@ -36,12 +36,11 @@ use menagerie_planner::{
     context::{Pace, PlanContext},
 };
 use menagerie_view::actions::pages::RestartPage;
-use sha2::{Digest, Sha256};
 use tokio::time::timeout;
 
 use self::inputs::PlanInputs;
 use super::ActionService;
-use crate::{OpenOperations, boxed, lookup::require_pods};
+use crate::{OpenOperations, admission::operation::with_fingerprint, boxed, lookup::require_pods};
 
 pub(super) use dry_run::dry_run_guard;
 
@@ -353,14 +352,6 @@ impl ActionService {
             );
         }
     }
-}
-
-/// Sets the fingerprint: a SHA-256 hash of everything in the plan that matters to the user who
-/// confirms it.
-pub(super) fn with_fingerprint(mut plan: Plan) -> Plan {
-    let input = serde_json::to_vec(&plan.fingerprint_input()).unwrap_or_default();
-    plan.fingerprint = hex::encode(Sha256::digest(input));
-    plan
 }
 
 #[cfg(test)]

@@ -12,12 +12,18 @@ use menagerie_model::{
     plan::{GuardFact, Plan},
     self_service::policy::{PolicyDecision, PolicyFact},
 };
-use menagerie_store::{AuditedNotice, BeginError, BeginOptions, NewOperation};
+use menagerie_store::{AuditedNotice, BeginOptions};
 use menagerie_view::requests::page::Submitted;
 use serde_json::json;
 
 use super::OperationService;
-use crate::{admission::Admission, input::validate_reason};
+use crate::{
+    admission::{
+        Admission,
+        operation::{busy, outdated},
+    },
+    input::validate_reason,
+};
 
 impl OperationService {
     pub(super) async fn confirm_plan(
@@ -101,8 +107,8 @@ impl OperationService {
         };
         let options = BeginOptions {
             claim: self.policies.capacity_claim(&plan).await?,
-            request: None,
             events,
+            ..BeginOptions::default()
         };
         self.record_operation(cx, plan, reason, &options).await.map(Submitted::Started)
     }
@@ -116,28 +122,19 @@ impl OperationService {
         options: &BeginOptions,
     ) -> Result<OperationId> {
         let name = plan.ensemble.clone();
-        let now = self.clock.now();
-        let new = NewOperation {
-            ensemble: name.clone(),
-            reason: reason.to_owned(),
-            request_id: cx.request_id.clone(),
-            requested_by: cx.actor.clone(),
-            requested_at: now,
-            plan,
-        };
-        let action = new.plan.intent.action();
-        let intent = self.operation_audit_intent(cx, action, &name, reason, Some(&new.plan));
+        let intent =
+            self.operation_audit_intent(cx, plan.intent.action(), &name, reason, Some(&plan));
         let requested_emergency =
             options.request.as_ref().and_then(|stored| stored.request.emergency.as_ref());
         let emergency = requested_emergency
             .map(|decision| decision.comment.as_str())
             .or(cx.submit.emergency.as_deref());
         // A request may have been filed when it needed none.
-        ensure_emergency_declared(&new.plan, emergency)?;
+        ensure_emergency_declared(&plan, emergency)?;
         let mut options = options.clone();
-        options.events.extend(self.tenants.tenant_events(cx, &new.plan, reason, emergency));
+        options.events.extend(self.tenants.tenant_events(cx, &plan, reason, emergency));
         // The other ensemble's administrators get every znode of the source.
-        if let Intent::Restore { source, at, zxid } = &new.plan.intent
+        if let Intent::Restore { source, at, zxid } = &plan.intent
             && *source != name
         {
             let audit = self
@@ -154,18 +151,7 @@ impl OperationService {
                 .with_reason(reason);
             options.events.push(AuditedNotice { audit, notices: Vec::new() });
         }
-        let id = match self.store.begin_operation_with(&new, &intent, &options).await {
-            Ok(id) => id,
-            Err(BeginError::Busy(operation)) => return Err(busy(&name, operation)),
-            Err(BeginError::Ceiling(exceeded)) => {
-                return Err(self.policies.ceiling_error(*exceeded).await);
-            }
-            Err(BeginError::RequestChanged) => return Err(outdated(&name)),
-            Err(BeginError::Database(error)) => return Err(error.into()),
-        };
-        self.metrics.record_operation_start(action);
-        self.operations_wake.notify_waiters();
-        Ok(id)
+        self.admission.record_operation(plan, &intent, &options).await
     }
 }
 
@@ -190,16 +176,4 @@ fn unconfirmed(plan: &Plan, fact: GuardFact) -> Error {
     let message =
         format!("could not change ensemble `{}`: a warning is unconfirmed", plan.ensemble);
     Error::new(AppError::Blocked { fact: Box::new(fact) }, message)
-}
-
-fn busy(name: &EnsembleName, operation: OperationId) -> Error {
-    let message = format!("could not change ensemble `{name}`: operation {operation} holds it");
-    Error::new(AppError::Busy { operation }, message)
-}
-
-fn outdated(name: &EnsembleName) -> Error {
-    Error::new(
-        AppError::PlanOutdated,
-        format!("could not confirm a plan for ensemble `{name}`: the plan is outdated"),
-    )
 }

@@ -12,12 +12,17 @@ use menagerie_model::{
     EnsembleKind, EnsembleStatus, Health, Verb,
     error::AppError,
     plan::GuardFact,
+    requests::direct_change::ZnodeEffect,
     requests::direct_change::{DirectChange, Effect},
 };
-use menagerie_view::{fleet::object_action::ObjectAction, requests::direct_change::DirectPreview};
+use menagerie_view::{
+    fleet::object_action::ObjectAction, requests::direct_change::DirectPreview,
+    requests::page::Preview,
+};
 use uuid::Uuid;
 
 use super::RequestService;
+use crate::admission::operation::{PlannedOperation, Purpose};
 use crate::audit::audited::ChangeOutcome;
 
 impl RequestService {
@@ -25,15 +30,21 @@ impl RequestService {
     pub(super) async fn preview_direct_change(
         &self,
         cx: &RequestContext,
+        requester: &RequestContext,
         id: Uuid,
         change: &DirectChange,
-    ) -> Result<DirectPreview> {
+    ) -> Result<Preview> {
         if !change.is_visible(&cx.rights()) {
             return Err(Error::forbidden(Verb::ZnodeRead));
         }
         self.check_target(change).await?;
+        if let Some(planned) =
+            self.plan_direct_change(requester, id, change, Purpose::Review).await?
+        {
+            return Ok(Preview::Plan(Box::new(planned.plan)));
+        }
         let preview = DirectPreview::new(change.clone());
-        match &change.effect {
+        let preview = match &change.effect {
             Effect::Znodes(znodes) => {
                 self.znodes
                     .preview_writes(cx, znodes, &self.admission.load_payload(id).await?, preview)
@@ -55,6 +66,30 @@ impl RequestService {
             | Effect::RemoveVolumes { .. }
             | Effect::Hide { .. }
             | Effect::UpdatePackage { .. } => Ok(preview),
+        };
+        Ok(Preview::Direct(Box::new(preview?)))
+    }
+
+    /// Plans a requested change afresh, as its requester, if it runs as a data operation.
+    pub(super) async fn plan_direct_change(
+        &self,
+        cx: &RequestContext,
+        id: Uuid,
+        change: &DirectChange,
+        purpose: Purpose,
+    ) -> Result<Option<PlannedOperation>> {
+        let name = &change.ensemble;
+        match &change.effect {
+            Effect::Znodes(ZnodeEffect { job: Some(job), .. }) => {
+                self.znodes.plan_job(cx, name, job, purpose).await.map(Some)
+            }
+            Effect::Znodes(_)
+            | Effect::Restore { .. }
+            | Effect::Move { .. }
+            | Effect::Tenant(_)
+            | Effect::RemoveVolumes { .. }
+            | Effect::Hide { .. }
+            | Effect::UpdatePackage { .. } => Ok(None),
         }
     }
 
@@ -68,6 +103,8 @@ impl RequestService {
         self.check_rights_and_target(cx, change).await?;
         let name = &change.ensemble;
         match &change.effect {
+            // Its operation checks every znode before the first write.
+            Effect::Znodes(ZnodeEffect { job: Some(_), .. }) => Ok(()),
             Effect::Znodes(znodes) => {
                 self.znodes
                     .check_writes(cx, name, znodes, &self.admission.load_payload(id).await?)

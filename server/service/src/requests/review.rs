@@ -93,11 +93,13 @@ impl RequestService {
         }
         match (self.review_request(stored).await, &stored.request.subject) {
             (Err(cause), _) => Some(Preview::Unavailable(cause)),
-            (Ok(_), Subject::Direct(change)) => {
-                Some(match Box::pin(self.preview_direct_change(cx, stored.id, change)).await {
-                    Ok(preview) => Preview::Direct(Box::new(preview)),
-                    Err(error) => Preview::Unavailable(to_cause(error)),
-                })
+            (Ok(review), Subject::Direct(change)) => {
+                let preview = self.preview_direct_change(cx, &review.requester, stored.id, change);
+                Some(
+                    Box::pin(preview)
+                        .await
+                        .unwrap_or_else(|error| Preview::Unavailable(to_cause(error))),
+                )
             }
             (Ok(_), Subject::Bulk(bulk)) => match self.review_bulk(stored, bulk).await {
                 Ok(plan) => Some(Preview::Bulk(Box::new(plan))),

@@ -24,6 +24,7 @@ use super::{
     review::Review,
 };
 use crate::{
+    admission::operation::Purpose,
     admission::{event, to_cause},
     boxed,
 };
@@ -179,9 +180,20 @@ impl RequestService {
                 claim: self.policies.capacity_claim(&plan).await?,
                 request: Some(stored),
                 events,
+                ..BeginOptions::default()
             };
             self.operations.record_operation(&review.requester, plan, &reason, &options).await?;
         } else if let Subject::Direct(change) = stored.request.subject.clone() {
+            let planned =
+                self.plan_direct_change(&review.requester, stored.id, &change, Purpose::Start);
+            if let Some(mut planned) = Box::pin(planned).await? {
+                let reason = stored.request.reason.clone();
+                planned.options.request = Some(stored);
+                planned.options.events.extend(events);
+                let started =
+                    self.admission.start_data_operation(&review.requester, planned, &reason);
+                return started.await.map(drop);
+            }
             // The start is committed first, so a crash can cut the change short but never repeat
             // it.
             stored.due_at = Some(now.plus_ms(HEARTBEAT_TIMEOUT_MS));

@@ -1,19 +1,17 @@
 //! Creates an operation and its audit row in one transaction, so that no operation runs unaudited.
 
-use menagerie_model::{
-    OperationId,
-    actions::intent::Intent,
-    operations::{StepRecord, StepState},
-    plan::Plan,
-};
+use menagerie_model::{OperationId, actions::intent::Intent, operations::StepRecord, plan::Plan};
 use sqlx::{
     PgConnection,
     types::{Json, Uuid},
 };
 
-use super::{BeginError, BeginOptions, NewOperation};
+use super::{
+    BeginError, BeginOptions, NewOperation,
+    lock::{Overlap, Subtrees, supersede},
+};
 use crate::{
-    AuditIntent, Error, Result, Store,
+    AuditIntent, Error, Principal, Result, Store,
     audit::append_intent,
     error::run_query,
     requests, sanitize_text,
@@ -71,11 +69,20 @@ impl Store {
         {
             return Ok(InsertOutcome::Refused(BeginError::RequestChanged));
         }
-        if !insert(&mut tx, id, new).await? {
+        let subtrees = Subtrees::of(new);
+        let superseded = match &subtrees {
+            Some(subtrees) => match subtrees.lock(&mut tx, options.parent.as_ref()).await? {
+                Overlap::Ends(others) => others,
+                Overlap::Refused(other) => return Ok(InsertOutcome::busy(other)),
+            },
+            None => Vec::new(),
+        };
+        let held = subtrees.filter(|_| new.plan.intent.data().is_some());
+        if !insert(&mut tx, id, new, held.as_ref(), options.requester).await? {
             let Some(other) = find_open_operation(&mut tx, new).await? else {
                 return Ok(InsertOutcome::Retry);
             };
-            return Ok(InsertOutcome::Refused(BeginError::Busy(OperationId(other.to_string()))));
+            return Ok(InsertOutcome::busy(other));
         }
         if let Some(stored) = stored.filter(|stored| stored.request.subject.bulk().is_none()) {
             sqlx::query!("update change_request set operation = $2 where id = $1", stored.id, id)
@@ -92,6 +99,9 @@ impl Store {
         for notice in events.iter_mut().flat_map(|event| &mut event.notices) {
             notice.operation.clone_from(&intent.operation);
         }
+        for other in superseded {
+            supersede(&mut tx, other, id, new).await?;
+        }
         requests::append_events(&mut tx, &events).await?;
         append_intent(&mut tx, &intent).await?;
         tx.commit().await?;
@@ -106,6 +116,12 @@ enum InsertOutcome {
     Retry,
 }
 
+impl InsertOutcome {
+    fn busy(other: Uuid) -> Self {
+        Self::Refused(BeginError::Busy(OperationId(other.to_string())))
+    }
+}
+
 /// Generates a UUIDv7 from the request time, so that IDs sort chronologically.
 fn new_id(new: &NewOperation) -> Uuid {
     let ms = new.requested_at.ms().max(0).unsigned_abs();
@@ -114,16 +130,7 @@ fn new_id(new: &NewOperation) -> Uuid {
 
 /// Returns a waiting record for every step of a plan.
 fn initial_steps(plan: &Plan) -> Vec<StepRecord> {
-    let record = |step: &menagerie_model::plan::Step| StepRecord {
-        step: step.clone(),
-        state: StepState::Waiting,
-        started_at: None,
-        ended_at: None,
-        checks: Vec::new(),
-        watermark: None,
-        created_uid: None,
-    };
-    plan.steps.iter().map(|planned| record(&planned.step)).collect()
+    plan.steps.iter().map(|planned| StepRecord::waiting(planned.step.clone())).collect()
 }
 
 /// Returns the voter counts before and after a scaling plan.
@@ -136,18 +143,27 @@ fn sizes(plan: &Plan) -> (Option<i16>, Option<i16>) {
     }
 }
 
-/// Returns whether the row was inserted. A partial unique index allows one open operation per
-/// ensemble.
-async fn insert(tx: &mut PgConnection, id: Uuid, new: &NewOperation) -> sqlx::Result<bool> {
+/// Returns whether the row was inserted. A partial unique index allows one open operation on the
+/// members of an ensemble.
+async fn insert(
+    tx: &mut PgConnection,
+    id: Uuid,
+    new: &NewOperation,
+    held: Option<&Subtrees>,
+    requester: Option<Principal>,
+) -> sqlx::Result<bool> {
     let steps = initial_steps(&new.plan);
     let (from, to) = sizes(&new.plan);
     let query = sqlx::query!(
         "insert into operation
             (id, cluster, namespace, ensemble, action, size_from, size_to, state, plan, steps,
-              steps_total, reason, request_id, asked_by, asked_at)
-         values ($1, $2, $3, $4, $5, $6, $7, 'queued', $8, $9, $10, $11, $12, $13, $14)
+              steps_total, reason, request_id, asked_by, asked_at,
+             locked_host, locked_subtrees, account, token)
+         values ($1, $2, $3, $4, $5, $6, $7, 'queued', $8, $9, $10, $11, $12, $13, $14,
+             $15, $16, $17, $18)
          on conflict (cluster, namespace, ensemble)
-         where state in ('queued', 'running', 'paused') do nothing",
+         where state in ('queued', 'running', 'paused')
+             and locked_host is null do nothing",
         id,
         new.ensemble.cluster,
         new.ensemble.namespace,
@@ -162,6 +178,10 @@ async fn insert(tx: &mut PgConnection, id: Uuid, new: &NewOperation) -> sqlx::Re
         new.request_id,
         sanitize_text(&new.requested_by, 200),
         new.requested_at.to_datetime(),
+        held.map(|held| held.host.as_str()),
+        held.map(|held| held.prefixes.as_slice()),
+        requester.map(|requester| requester.account),
+        requester.and_then(|requester| requester.token),
     );
     Ok(query.execute(tx).await?.rows_affected() == 1)
 }
@@ -173,7 +193,7 @@ async fn find_open_operation(
     let query = sqlx::query_scalar!(
         "select id from operation
          where cluster = $1 and namespace = $2 and ensemble = $3
-           and state in ('queued', 'running', 'paused')",
+           and state in ('queued', 'running', 'paused') and locked_host is null",
         new.ensemble.cluster,
         new.ensemble.namespace,
         new.ensemble.name,

@@ -34,13 +34,13 @@ impl Store {
     }
 }
 
-fn audit_outcome(outcome: &OperationOutcome, now: Timestamp) -> AuditOutcome {
+pub(super) fn audit_outcome(outcome: &OperationOutcome, now: Timestamp) -> AuditOutcome {
     match outcome {
         OperationOutcome::Succeeded => AuditOutcome::done(now),
         OperationOutcome::Aborted => AuditOutcome::failed(now, "aborted"),
         OperationOutcome::Failed(failure) => AuditOutcome {
             after: serde_json::to_string(failure).ok(),
-            ..AuditOutcome::failed(now, failure.into_str())
+            ..AuditOutcome::failed(now, failure.audit_kind())
         },
     }
 }

@@ -11,10 +11,22 @@
 use std::time::Duration;
 
 use menagerie_model::{Operation, OperationId, Timestamp, operations::FailureReason};
+use sqlx::PgConnection;
 use sqlx::types::{Json, Uuid};
 
-use super::{Lease, Progress, record};
+use super::{Lease, Leaseholder, Progress, record};
 use crate::{Error, Result, Store, error::run_query};
+
+/// The kinds of operations that an engine can take more of.
+#[derive(Clone, Copy, Debug)]
+pub struct Room {
+    pub for_members: bool,
+    pub for_data: bool,
+}
+
+impl Room {
+    pub const ANY: Self = Self { for_members: true, for_data: true };
+}
 
 impl Store {
     /// Leases the oldest operation that needs an engine, and marks it as running.
@@ -34,6 +46,7 @@ impl Store {
         now: Timestamp,
         ttl: Duration,
         clusters: &[String],
+        room: Room,
     ) -> Result<Option<Operation>> {
         let waiting = sqlx::query_scalar!(
             "select id from operation
@@ -41,10 +54,13 @@ impl Store {
                  or id not in (select r.operation from stateful_set_recreation r)
                    and (action not in ('restore', 'recover') or state = 'queued')))
                and (state = 'queued'
-                 or state = 'running' and (lease_until is null or lease_until < now())
+                 or state = 'running' and coalesce(lease_until, retry_at, '-infinity') < now()
                  or state = 'paused' and wish in ('continue', 'abort'))
+             and case when locked_host is null then $2::bool else $3::bool end
              order by asked_at",
             clusters,
+            room.for_members,
+            room.for_data,
         );
         for id in run_query("list the waiting operations", waiting.fetch_all(&self.pool)).await? {
             match record::find(self, id).await {
@@ -58,7 +74,7 @@ impl Store {
                  set state = 'running', lease_holder = $1,
                    lease_until = now() + make_interval(secs => $3),
                      started_at = coalesce(started_at, greatest($2, asked_at)),
-                     trouble = null, wish = nullif(wish, 'continue')
+                     trouble = null, retry_at = null, wish = nullif(wish, 'continue')
                  where id = (
                     select id from operation
                     where id = $5
@@ -67,7 +83,7 @@ impl Store {
                         or id not in (select r.operation from stateful_set_recreation r)
                           and (action not in ('restore', 'recover') or state = 'queued')))
                       and (state = 'queued'
-                        or state = 'running' and (lease_until is null or lease_until < now())
+                        or state = 'running' and coalesce(lease_until, retry_at, '-infinity') < now()
                         or state = 'paused' and wish in ('continue', 'abort'))
                     for update skip locked)",
                 holder,
@@ -158,6 +174,27 @@ impl Store {
         Ok(paused.map_or(Lease::Lost, |row| held_lease(self, id, row.wish)))
     }
 
+    /// Gives up the lease of an operation whose step waits. No engine takes it before `delay` has
+    /// passed, unless a user pauses or aborts it meanwhile.
+    pub async fn defer_operation(
+        &self,
+        id: &OperationId,
+        holder: &str,
+        delay: Duration,
+    ) -> Result<Lease> {
+        let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
+        let deferred = sqlx::query!(
+            "update operation set lease_holder = null, lease_until = null,
+                 retry_at = now() + make_interval(secs => case when wish is null then $3 else least($3::float8, 2) end)
+             where id = $1 and lease_holder = $2 and state = 'running' returning wish",
+            id,
+            holder,
+            delay.as_secs_f64(),
+        );
+        let deferred = run_query("defer an operation", deferred.fetch_optional(&self.pool)).await?;
+        Ok(deferred.map_or(Lease::Lost, |row| held_lease(self, id, row.wish)))
+    }
+
     /// Releases a lease on shutdown, so that the next engine needn't wait for it to expire.
     pub async fn release_lease(&self, id: &OperationId, holder: &str) -> Result<()> {
         let Some(id) = parse_uuid(id) else { return Ok(()) };
@@ -177,6 +214,17 @@ fn held_lease(store: &Store, id: Uuid, request: Option<String>) -> Lease {
     }
 }
 
-pub(super) fn parse_uuid(id: &OperationId) -> Option<Uuid> {
+/// Returns whether the engine still holds the operation, which then can't end before the
+/// transaction does.
+pub(crate) async fn is_held(tx: &mut PgConnection, lease: &Leaseholder) -> sqlx::Result<bool> {
+    let query = sqlx::query!(
+        "select id from operation where id = $1 and lease_holder = $2 for share",
+        parse_uuid(&lease.operation),
+        lease.holder,
+    );
+    Ok(query.fetch_optional(tx).await?.is_some())
+}
+
+pub(crate) fn parse_uuid(id: &OperationId) -> Option<Uuid> {
     Uuid::parse_str(&id.0).ok()
 }

@@ -25,20 +25,21 @@ pub struct OperationList {
 }
 
 impl Store {
-    /// Lists the open operations of the whole fleet in one query.
+    /// Lists the open operations on the members of all ensembles in one query.
     pub async fn open_operations(&self) -> Result<Vec<OperationRow>> {
         let rows = sqlx::query_as!(
             ListedRow,
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
                steps_total, asked_by, asked_at, ended_at
-             from operation where state in ('queued', 'running', 'paused') order by asked_at"
+             from operation where state in ('queued', 'running', 'paused') and locked_host is null
+             order by asked_at"
         );
         let rows = run_query("read the open operations", rows.fetch_all(&self.pool)).await?;
         // No row may be skipped, or its ensemble would appear free for another operation.
         rows.into_iter().map(|row| self.read_operation_row(row)).collect()
     }
 
-    /// Lists an ensemble's latest operations, newest first.
+    /// Lists the latest operations on an ensemble's members, newest first.
     pub async fn recent_operations(
         &self,
         ensemble: &EnsembleName,
@@ -49,6 +50,7 @@ impl Store {
             "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
                steps_total, asked_by, asked_at, ended_at
              from operation where cluster = $1 and namespace = $2 and ensemble = $3
+                 and locked_host is null
              order by asked_at desc limit $4",
             sanitize_text(&ensemble.cluster, 300),
             sanitize_text(&ensemble.namespace, 300),

@@ -9,7 +9,7 @@ use menagerie_model::{
 use sqlx::types::{Json, Uuid, time::OffsetDateTime};
 
 use super::lease::parse_uuid;
-use crate::{Error, Result, Store, error::run_query};
+use crate::{Error, Principal, Result, Store, error::run_query};
 
 /// The columns that lists of operations need.
 pub(super) struct ListedRow {
@@ -39,10 +39,8 @@ impl TryFrom<ListedRow> for OperationRow {
                 namespace: row.namespace,
                 name: row.ensemble,
             },
-            action: row
-                .action
-                .parse::<ActionKind>()
-                .map_err(|_| Error::unreadable("an operation's action", &row.action))?,
+            action: ActionKind::from_key(&row.action)
+                .ok_or_else(|| Error::unreadable("an operation's action", &row.action))?,
             sizes: row
                 .size_from
                 .zip(row.size_to)
@@ -74,6 +72,15 @@ struct Details {
 }
 
 impl Store {
+    /// Returns the account whose permissions a data operation uses.
+    pub async fn operation_requester(&self, id: &OperationId) -> Result<Option<Principal>> {
+        let query =
+            sqlx::query!("select account, token from operation where id = $1", parse_uuid(id));
+        let row = run_query("read the requester of an operation", query.fetch_optional(&self.pool))
+            .await?;
+        Ok(row.and_then(|row| Some(Principal { account: row.account?, token: row.token })))
+    }
+
     /// Returns an operation with its plan and steps.
     pub async fn find_operation(&self, id: &OperationId) -> Result<Option<Operation>> {
         match parse_uuid(id) {

@@ -5,6 +5,7 @@ use menagerie_core::{error::Result, observed::ObservedEnsemble};
 use menagerie_engine::{
     Engine,
     services::{RestoreMember, Saved, Staged},
+    work::{StepResult, Work},
 };
 use menagerie_kubernetes::{
     Cluster, LiveLogin, WriteError,
@@ -12,6 +13,7 @@ use menagerie_kubernetes::{
 };
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Member, MyId, OperationId, Zxid,
+    actions::data::{DataChange, DataStep},
     actions::{
         adoption::AdoptionFact, intent::Intent, restore::LastWrite, settings::SettingValues,
     },
@@ -45,6 +47,19 @@ struct EngineServices(Services);
 
 #[async_trait]
 impl menagerie_engine::services::Services for EngineServices {
+    async fn run_data_step(&self, work: &Work, step: &DataStep) -> StepResult {
+        match step {
+            DataStep::Znodes(step) => self.0.znodes().run_step(work, *step).await,
+        }
+    }
+
+    async fn clean_up_data_operation(&self, work: &Work) -> StepResult {
+        match work.plan.intent.data().map(|data| &data.change) {
+            // What was written stays, and can be undone.
+            Some(DataChange::Znodes(_)) | None => Ok(()),
+        }
+    }
+
     async fn hosts_of(&self, name: &EnsembleName) -> Hosts {
         self.0.sessions().hosts_of(name).await
     }

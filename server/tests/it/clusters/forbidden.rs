@@ -175,7 +175,7 @@ async fn role_binding_applies_only_in_its_namespace() {
     };
     let missing_elsewhere = env.wait_for("the permissions are loaded", missing_in_default).await;
     assert_eq!(missing_elsewhere, [Permission::new("delete", "", "pods")]);
-    for action in ActionKind::iter() {
+    for action in ActionKind::ON_MEMBERS {
         assert_eq!(
             cluster.missing_for_action(action, DriverKind::StatefulSet, &env.namespace),
             [],

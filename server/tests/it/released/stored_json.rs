@@ -284,7 +284,7 @@ fn every_stored_field_has_a_sample() {
 fn stored_enum_lists_have_every_variant() {
     let missing = [
         missing_variants(AccountKind::VARIANTS),
-        missing_variants(ActionKind::VARIANTS),
+        missing_variants(&ActionKind::all().collect::<Vec<_>>()),
         missing_variants(AuditResult::VARIANTS),
         missing_variants(&BACKUP_STATES),
         missing_variants(Metric::VARIANTS),

@@ -22,7 +22,8 @@ fn act_role_grants_exactly_what_actions_need() {
     let trigger_permissions =
         |method| DriverKind::iter().flat_map(move |driver| restart_permissions(method, driver));
     let restarts = RestartBy::iter().flat_map(trigger_permissions);
-    let needed: BTreeSet<Permission> = ActionKind::iter()
+    let needed: BTreeSet<Permission> = ActionKind::ON_MEMBERS
+        .into_iter()
         .flat_map(action_permissions)
         .chain(restarts)
         .chain(MANAGE_NETWORK_POLICY)

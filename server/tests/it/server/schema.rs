@@ -98,7 +98,7 @@ async fn schema_rejects_invalid_states() {
 #[tokio::test]
 async fn action_columns_accept_only_well_formed_keys() {
     let db = TestDatabase::new().await;
-    let keys = ActionKind::iter()
+    let keys = ActionKind::all()
         .map(<&str>::from)
         .chain(AuditAction::ALL.map(<&str>::from))
         .chain(["future_action"]);

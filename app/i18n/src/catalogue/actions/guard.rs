@@ -10,9 +10,9 @@ use super::{
         problem::verb_label,
         self_service::policy::POLICY,
     },
-    admission, adoption, configure, create, data_at_risk, delete, deployment, expand_volumes, node,
-    outage, pod_template, preflight, repair, replace, restart, restore, scale, security, sharing,
-    stop, upgrade,
+    admission, adoption, configure, create, data, data_at_risk, delete, deployment, expand_volumes,
+    node, outage, pod_template, preflight, repair, replace, restart, restore, scale, security,
+    sharing, stop, upgrade,
 };
 use crate::actions::plan::lacks_platform_actions;
 
@@ -120,6 +120,7 @@ fn fact(fact: &GuardFact) -> String {
         GuardFact::Security(fact) => security::guard(fact),
         GuardFact::Restore(fact) => restore::guard(fact),
         GuardFact::Sharing(fact) => sharing::guard(fact),
+        GuardFact::Data(fact) => data::guard(fact),
         GuardFact::Agreement(fact) => replace::agreement(fact),
         GuardFact::Deployment(fact) => deployment::guard(fact),
         GuardFact::DeployedBy { deployer, .. } => {
@@ -263,6 +264,7 @@ fn note(fact: &GuardFact) -> Option<String> {
         GuardFact::Security(fact) => security::guard_note(fact)?.into(),
         GuardFact::Restore(fact) => restore::guard_note(fact)?.into(),
         GuardFact::Sharing(fact) => sharing::guard_note(fact).into(),
+        GuardFact::Data(fact) => data::guard_note(fact)?,
         GuardFact::Agreement(fact) => replace::agreement_note(fact),
         GuardFact::Deployment(fact) => deployment::guard_note(fact),
         GuardFact::DeployedBy { deployer, is_deletion } => {

@@ -6,7 +6,7 @@ use menagerie_model::{
     plan::Plan,
 };
 
-use super::super::count;
+use super::{super::count, data};
 
 /// Stands for the ensemble's name in a title. No other part of a title can contain it.
 pub const NAME: char = '\0';
@@ -23,6 +23,7 @@ pub const fn action_title(action: ActionKind) -> &'static str {
         ActionKind::UndoAdoption => text!("Undo adoption", "撤销接管"),
         ActionKind::Restore => text!("Restore", "恢复"),
         ActionKind::Recover => text!("Recover", "重建"),
+        ActionKind::Data(action) => data::name(action),
         ActionKind::Security => text!("Security", "安全"),
         ActionKind::Replace => text!("Replace member", "替换成员"),
         ActionKind::ExpandVolumes => text!("Expand volumes", "卷扩容"),
@@ -45,6 +46,7 @@ pub const fn action_noun(action: ActionKind) -> &'static str {
         ActionKind::UndoAdoption => text!("undoing the adoption", "撤销接管"),
         ActionKind::Restore => text!("restore", "恢复"),
         ActionKind::Recover => text!("recovery", "重建"),
+        ActionKind::Data(_) => text!("change of data", "数据变更"),
         ActionKind::Security => text!("security change", "安全"),
         ActionKind::Replace => text!("member replacement", "替换成员"),
         ActionKind::ExpandVolumes => text!("volume expansion", "卷扩容"),
@@ -112,6 +114,7 @@ pub fn title(plan: &Plan) -> String {
             message!("Restore {NAME} to {}", "恢复 {NAME} 到 {}", at.format_utc())
         }
         Intent::Recover { .. } => message!("Recover {NAME} from its lost quorum", "重建 {NAME}"),
+        Intent::Data(intent) => data::title(&intent.change),
         Intent::Security(_) => {
             message!("Change TLS and SASL of {NAME}", "修改 {NAME} 的 TLS 和 SASL")
         }
@@ -165,6 +168,7 @@ pub fn confirm_button(intent: &Intent) -> String {
         Intent::UndoAdoption => message!("Undo adoption", "撤销接管"),
         Intent::Restore { .. } => message!("Replace all data", "替换所有数据"),
         Intent::Recover { .. } => message!("Rebuild every member", "重建所有成员"),
+        Intent::Data(intent) => data::name(intent.change.action()).into(),
         Intent::Security(_) => message!("Change TLS and SASL", "修改 TLS 和 SASL"),
         Intent::Replace { myid } => message!("Replace member {myid}", "替换成员 {myid}"),
         Intent::ExpandVolumes { storage, .. } => {
@@ -193,6 +197,7 @@ pub fn running(operation: &OperationRow) -> String {
         (ActionKind::UndoAdoption, _) => message!("Undo adoption", "撤销接管"),
         (ActionKind::Restore, _) => message!("Restore", "恢复"),
         (ActionKind::Recover, _) => message!("Recover", "重建"),
+        (ActionKind::Data(action), _) => data::name(action).into(),
         (ActionKind::Security, _) => message!("Change TLS and SASL", "修改 TLS 和 SASL"),
         (ActionKind::Start, _) => message!("Start", "启动"),
         (ActionKind::Delete, _) => message!("Delete", "删除"),
@@ -222,6 +227,7 @@ pub const fn done(action: ActionKind) -> &'static str {
         ActionKind::UndoAdoption => text!("Adoption undone", "已撤销接管"),
         ActionKind::Restore => text!("Restored", "已恢复"),
         ActionKind::Recover => text!("Recovered", "已重建"),
+        ActionKind::Data(action) => data::done(action),
         ActionKind::Security => text!("TLS and SASL changed", "已修改 TLS 和 SASL"),
     }
 }

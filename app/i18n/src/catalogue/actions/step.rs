@@ -8,7 +8,7 @@ use menagerie_model::{
 
 use super::{
     super::{count, list},
-    adoption, expand_volumes, outage, repair, replace, restart, restore, security, sharing,
+    adoption, data, expand_volumes, outage, repair, replace, restart, restore, security, sharing,
 };
 use crate::actions::plan::{is_stateful_set, sorted_ids};
 
@@ -74,6 +74,7 @@ pub(super) fn step(step: &Step) -> String {
             message!("Delete {} {}", "删除 {} {}", object.kind, object.name)
         }
         Step::SaveTenants { .. } => message!("Save each tenant", "保存每个租户"),
+        Step::Data(step) => data::step(step),
         Step::RemoveFinalizer { finalizer, .. } => {
             message!("Remove the finalizer {finalizer}", "移除 finalizer {finalizer}")
         }
@@ -243,6 +244,7 @@ pub(super) fn step_note(step: &Step) -> String {
             "按计划时的 uid 删除；等到该对象和所有 Pod 都消失。"
         ),
         Step::SaveTenants { locks_out, .. } => sharing::step_note(*locks_out).into(),
+        Step::Data(step) => data::step_note(step),
         Step::RemoveFinalizer { .. } => message!(
             "Its operator no longer handles this finalizer, so the deletion would never finish.",
             "Operator 在卷将随之删除时设置了它，改为保留后不再理会：删除会一直等待。"

@@ -384,6 +384,23 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
                 "这是新的计划。请阅读后重新请求。"
             ),
         ),
+        AppError::OperationStopped { .. } => pair(
+            text!("The operation has stopped before its end.", "操作在结束之前已停止。"),
+            text!(
+                "Its page under Changes says why, and how far it got.",
+                "“变更”中该操作的页面会说明原因和进度。"
+            ),
+        ),
+        AppError::OperationUnseen { .. } => pair(
+            text!(
+                "The operation has started, but its progress can't be read from Postgres.",
+                "操作已开始，但无法从 Postgres 读取其进度。"
+            ),
+            text!(
+                "It goes on by itself once Postgres answers. Follow it under Changes.",
+                "Postgres 恢复后它会自行继续。请在“变更”中查看。"
+            ),
+        ),
         AppError::Busy { .. } => pair(
             text!(
                 "Not started: another operation is running on this ensemble.",

@@ -393,7 +393,7 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
     ],
 };
 
-pub(super) const fn no_undo(reason: NoUndo) -> &'static str {
+pub const fn no_undo(reason: NoUndo) -> &'static str {
     match reason {
         NoUndo::TooLarge => text!(
             "An undo holds at most 5,000 znodes and 4 MB. Export them first if you may need them.",

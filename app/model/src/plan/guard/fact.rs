@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     MyId, OperationId, Permission, ServerFault,
     access::Verb,
+    actions::data::DataFact,
     actions::{
         adoption::AdoptionFact,
         create::fact::CreateFact,
@@ -162,6 +163,7 @@ pub enum GuardFact {
     Security(SecurityFact),
     Restore(RestoreFact),
     Sharing(SharingFact),
+    Data(DataFact),
     // The facts below are stored under their own names, without that of their subject. `stored`
     // sees to that.
     #[serde(skip)]
@@ -253,5 +255,6 @@ from_subjects!(
     Deployment(DeploymentFact),
     Security(SecurityFact),
     Restore(RestoreFact),
-    Sharing(SharingFact)
+    Sharing(SharingFact),
+    Data(DataFact)
 );

@@ -5,6 +5,7 @@ use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use super::Policy;
 use crate::actions::ActionKind;
+use crate::actions::data::DataAction;
 
 /// An effect that a policy can restrict: each [`ActionKind`], and those that aren't operations of
 /// their own.
@@ -83,6 +84,21 @@ impl From<ActionKind> for PolicyAction {
             ActionKind::Repair | ActionKind::UndoAdoption => Self::Repair,
             ActionKind::Replace => Self::Replace,
             ActionKind::Restore | ActionKind::Recover => Self::Restore,
+            ActionKind::Data(action) => action.into(),
+        }
+    }
+}
+
+impl From<DataAction> for PolicyAction {
+    fn from(action: DataAction) -> Self {
+        match action {
+            DataAction::DeleteZnode | DataAction::ClearZnode | DataAction::MoveZnode => {
+                Self::ZnodeDelete
+            }
+            DataAction::CopyZnode
+            | DataAction::SetZnodeAcl
+            | DataAction::ImportZnodes
+            | DataAction::UndoZnodeChange => Self::ZnodeWrite,
         }
     }
 }

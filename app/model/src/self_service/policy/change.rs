@@ -94,6 +94,7 @@ impl<'a> ProposedChange<'a> {
             | Intent::UndoAdoption
             | Intent::Restore { .. }
             | Intent::Security(_)
+            | Intent::Data(_)
             | Intent::Replace { .. } => change,
         }
     }

@@ -59,7 +59,7 @@ fn result(policy: &Policy, members: u16, intent: &Intent) -> CheckResult {
 
 #[test]
 fn actions_share_keys_with_operations() {
-    for kind in ActionKind::iter() {
+    for kind in ActionKind::ON_MEMBERS {
         let expected = match kind {
             ActionKind::ExpandVolumes => "scale",
             ActionKind::Security => "configure",

@@ -3,6 +3,7 @@
 
 use menagerie_model::{
     form_field::{Field, FieldError},
+    znodes::change::ClearFilter,
     znodes::{
         ZnodePath,
         change::{MAX_KEPT_CHILDREN, ZnodeInputError},
@@ -15,23 +16,6 @@ use crate::age::parse_age;
 use super::form::{InvalidInput, ZnodeForm, parse_number};
 
 const MAX_PATTERN_CHARS: u16 = 200;
-
-/// The conditions that a child must all meet to be deleted. The default selects every child.
-///
-/// The audit and change requests store it as JSON.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-pub struct ClearFilter {
-    /// Nothing in the child's subtree was created or written for this many seconds.
-    pub older_than_s: Option<u32>,
-    pub no_children: bool,
-    /// Nothing in the child's subtree has data.
-    pub no_data: bool,
-    /// The whole name, where `*` stands for any text and `?` for one character.
-    pub name_pattern: Option<String>,
-    /// This many of the children whose names match stay, those created last.
-    pub keep_newest: u16,
-}
 
 /// The effect of deleting all matching children.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -21,10 +21,8 @@ use menagerie_model::{
 };
 use menagerie_planner::create::{self, CreateContext};
 
-use crate::actions::{
-    ActionService,
-    plan::{dry_run_guard, with_fingerprint},
-};
+use crate::actions::{ActionService, plan::dry_run_guard};
+use crate::admission::operation::with_fingerprint;
 
 impl ActionService {
     pub(crate) async fn plan_create(

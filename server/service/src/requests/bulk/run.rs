@@ -134,6 +134,7 @@ impl RequestService {
             claim: self.policies.capacity_claim(&plan).await?,
             request: Some(stored),
             events,
+            ..BeginOptions::default()
         };
         self.operations.record_operation(requester, plan, &reason, &options).await.map(drop)
     }

@@ -9,12 +9,13 @@ use std::time::Duration;
 
 use menagerie_model::{
     Timestamp, Zxid,
+    znodes::change::ClearFilter,
     znodes::{
         ZnodePath,
         change::{NoUndo, ZnodeBlocker},
     },
 };
-use menagerie_view::znodes::change::clear::{ClearFilter, ClearOutcome, ClearPreview};
+use menagerie_view::znodes::change::clear::{ClearOutcome, ClearPreview};
 use menagerie_zookeeper::{
     name_list::NameSink,
     session::Session,

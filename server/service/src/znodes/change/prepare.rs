@@ -9,16 +9,14 @@ use std::sync::Arc;
 
 use menagerie_model::{
     Timestamp,
+    znodes::change::ClearFilter,
     znodes::{
         Acl, Stat, ZnodePath,
         change::{ZnodeBlocker, ZnodeOwner},
     },
 };
 use menagerie_view::znodes::change::{
-    ZnodeChange,
-    action::ZnodeAction,
-    clear::{ClearFilter, ClearOutcome},
-    summary::ObservedZxids,
+    ZnodeChange, action::ZnodeAction, clear::ClearOutcome, summary::ObservedZxids,
 };
 use menagerie_zookeeper::{
     session::Session,

@@ -16,12 +16,13 @@ use menagerie_model::{
     requests::direct_change::{
         Effect, MAX_BYTES, MAX_DATA_WRITES, MAX_WRITES, ZnodeEffect, common_ancestor,
     },
+    znodes::change::ClearFilter,
     znodes::{
         Stat, ZnodePath,
         change::{NoUndo, ZnodeBlocker, ZnodeMode},
     },
 };
-use menagerie_view::{requests::page::Submitted, znodes::change::clear::ClearFilter};
+use menagerie_view::requests::page::Submitted;
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Counter, StatResult, Write, quota},
@@ -321,6 +322,7 @@ fn describe(
         created,
         changed: writes.len() as u64 - created - deleted,
         deleted,
+        job: None,
     }
 }
 

@@ -42,7 +42,7 @@ fn endpoint(action: ActionKind, ensemble: &str) -> String {
 fn every_parameter_of_every_action_has_a_case() {
     let document = json!(menagerie_api::document());
     let cases = cases("orders");
-    for action in ActionKind::iter() {
+    for action in ActionKind::ON_MEMBERS {
         let operation = &document["paths"]
             [format!("/api/v1{}", endpoint(action, "{cluster}/{namespace}/{name}"))]["post"];
         let reference = operation["requestBody"]["content"]["application/json"]["schema"]["$ref"]

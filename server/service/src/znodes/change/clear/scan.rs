@@ -4,9 +4,9 @@ use std::{cmp::Reverse, collections::BinaryHeap};
 
 use menagerie_model::{
     Timestamp, Zxid,
+    znodes::change::ClearFilter,
     znodes::{Stat, ZnodePath},
 };
-use menagerie_view::znodes::change::clear::ClearFilter;
 use menagerie_zookeeper::{
     name_list::NameRange,
     session::Session,

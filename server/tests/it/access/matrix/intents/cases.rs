@@ -29,7 +29,7 @@ pub struct Case {
 }
 
 pub fn cases(namespace: &str) -> Vec<Case> {
-    ActionKind::iter().flat_map(|action| cases_of(action, namespace)).collect()
+    ActionKind::ON_MEMBERS.into_iter().flat_map(|action| cases_of(action, namespace)).collect()
 }
 
 fn cases_of(action: ActionKind, namespace: &str) -> Vec<Case> {

@@ -1,0 +1,66 @@
+//! The names, steps and facts of data operations.
+
+mod znodes;
+
+use menagerie_model::actions::data::{DataAction, DataChange, DataFact, DataStep};
+
+use super::names::NAME;
+
+/// The name of the action in lists and on buttons.
+pub const fn name(action: DataAction) -> &'static str {
+    match action {
+        DataAction::DeleteZnode => text!("Delete znodes", "删除 znode"),
+        DataAction::ClearZnode => text!("Delete children", "删除子节点"),
+        DataAction::CopyZnode => text!("Copy znodes", "复制 znode"),
+        DataAction::MoveZnode => text!("Move znodes", "移动 znode"),
+        DataAction::SetZnodeAcl => text!("Set ACLs", "设置 ACL"),
+        DataAction::ImportZnodes => text!("Import znodes", "导入 znode"),
+        DataAction::UndoZnodeChange => text!("Undo a change of znodes", "撤销 znode 变更"),
+    }
+}
+
+pub const fn done(action: DataAction) -> &'static str {
+    match action {
+        DataAction::DeleteZnode => text!("Znodes deleted", "已删除 znode"),
+        DataAction::ClearZnode => text!("Children deleted", "已删除子节点"),
+        DataAction::CopyZnode => text!("Znodes copied", "已复制 znode"),
+        DataAction::MoveZnode => text!("Znodes moved", "已移动 znode"),
+        DataAction::SetZnodeAcl => text!("ACLs set", "已设置 ACL"),
+        DataAction::ImportZnodes => text!("Znodes imported", "已导入 znode"),
+        DataAction::UndoZnodeChange => text!("Change of znodes undone", "已撤销 znode 变更"),
+    }
+}
+
+pub fn title(change: &DataChange) -> String {
+    let action = name(change.action());
+    match change {
+        DataChange::Znodes(intent) => match znodes::selected_path(intent) {
+            Some(path) => message!("{action} in {NAME} at {path}", "{action} {NAME} 的 {path}"),
+            None => message!("{action} in {NAME}", "{action} {NAME}"),
+        },
+    }
+}
+
+pub fn step(step: &DataStep) -> String {
+    match step {
+        DataStep::Znodes(step) => znodes::step(*step).into(),
+    }
+}
+
+pub fn step_note(step: &DataStep) -> String {
+    match step {
+        DataStep::Znodes(step) => znodes::step_note(*step).into(),
+    }
+}
+
+pub fn guard(fact: &DataFact) -> String {
+    match fact {
+        DataFact::Znodes(fact) => znodes::guard(fact),
+    }
+}
+
+pub fn guard_note(fact: &DataFact) -> Option<String> {
+    match fact {
+        DataFact::Znodes(fact) => znodes::guard_note(fact),
+    }
+}

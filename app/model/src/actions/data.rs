@@ -1,0 +1,136 @@
+//! Data operations, which change what an ensemble stores and leave its members alone.
+//!
+//! They lock only the subtrees that they write, so they run beside each other, and beside the one
+//! operation that changes the members.
+
+pub mod znodes;
+
+use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+use self::znodes::{ZnodeFact, ZnodeIntent, ZnodeStep};
+use super::Descriptor;
+use crate::{
+    EnsembleName,
+    access::{Rights, Verb},
+    audit::AuditAction,
+    znodes::ZnodePath,
+};
+
+/// What a data operation does, as lists show it.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
+    VariantArray,
+)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case", const_into_str)]
+pub enum DataAction {
+    DeleteZnode,
+    ClearZnode,
+    CopyZnode,
+    MoveZnode,
+    SetZnodeAcl,
+    ImportZnodes,
+    UndoZnodeChange,
+}
+
+impl DataAction {
+    pub(super) const fn descriptor(self) -> Descriptor {
+        let (verb, audit_action) = match self {
+            Self::DeleteZnode | Self::ClearZnode => (Verb::ZnodeDelete, AuditAction::DeleteZnode),
+            Self::CopyZnode => (Verb::ZnodeWrite, AuditAction::CopyZnode),
+            Self::MoveZnode => (Verb::ZnodeDelete, AuditAction::MoveZnode),
+            Self::SetZnodeAcl => (Verb::ZnodeWrite, AuditAction::SetZnodeAcl),
+            Self::ImportZnodes => (Verb::ZnodeWrite, AuditAction::ImportZnodes),
+            Self::UndoZnodeChange => (Verb::ZnodeWrite, AuditAction::UndoZnodeChange),
+        };
+        Descriptor::new(self.into_str(), verb, audit_action)
+    }
+}
+
+/// A change of data, with the znodes that it keeps other operations from writing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DataIntent {
+    pub change: DataChange,
+    pub lock: TreeLock,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DataChange {
+    Znodes(ZnodeIntent),
+}
+
+/// Subtrees that one operation at a time may write.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TreeLock {
+    /// The ensemble that stores them. For a tenant that is its shared ensemble.
+    pub host: EnsembleName,
+    /// Their paths on the host.
+    pub subtrees: Vec<ZnodePath>,
+}
+
+impl DataChange {
+    pub const fn action(&self) -> DataAction {
+        match self {
+            Self::Znodes(intent) => intent.action,
+        }
+    }
+
+    /// Returns whether these rights suffice to make the change to `ensemble`.
+    pub fn is_permitted(&self, rights: &Rights, ensemble: &EnsembleName) -> bool {
+        match self {
+            Self::Znodes(intent) => intent.is_permitted(rights, ensemble),
+        }
+    }
+
+    /// Returns whether these rights suffice to see the paths in its plan and in its failure.
+    pub fn shows_paths(&self, rights: &Rights, ensemble: &EnsembleName) -> bool {
+        match self {
+            Self::Znodes(intent) => intent.is_readable(rights, ensemble),
+        }
+    }
+}
+
+impl DataIntent {
+    /// Removes every path. The result is only to be shown.
+    pub fn hide_paths(&mut self) {
+        self.lock.subtrees.clear();
+        match &mut self.change {
+            DataChange::Znodes(intent) => intent.hide_paths(),
+        }
+    }
+}
+
+/// A step of a data operation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DataStep {
+    Znodes(ZnodeStep),
+}
+
+impl DataStep {
+    /// Returns whether a pause, an abort or a shutdown may cut the step short at any moment.
+    /// Otherwise the step chooses the moment, so that it leaves no write with an unknown outcome.
+    pub const fn stops_anywhere(&self) -> bool {
+        match self {
+            Self::Znodes(step) => matches!(step, ZnodeStep::Prepare),
+        }
+    }
+}
+
+/// A fact in the plan of a data operation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DataFact {
+    Znodes(ZnodeFact),
+}
