@@ -94,10 +94,7 @@ fn audit_intent(denial: Denial, at: menagerie_model::Timestamp) -> AuditIntent {
             Verb::ZnodeDelete => AuditAction::DeleteZnode,
             // Actions can share a verb. The denial is recorded under the one that the verb is named
             // after.
-            verb => verb
-                .into_str()
-                .parse::<ActionKind>()
-                .ok()
+            verb => ActionKind::from_key(verb.into_str())
                 .map_or(AuditAction::AccessDenied, |action| action.descriptor().audit_action),
         },
         ensemble: denial.ensemble,

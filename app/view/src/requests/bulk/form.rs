@@ -104,7 +104,7 @@ impl BulkForm {
 
     fn parse_action(&self) -> Result<BulkAction, InvalidField> {
         let version = self.version.trim();
-        match self.action.parse::<ActionKind>().ok() {
+        match ActionKind::from_key(&self.action) {
             Some(ActionKind::Restart) => Ok(BulkAction::Restart),
             Some(ActionKind::Upgrade) if version.is_empty() => {
                 Err(InvalidField { field: Field::Version, error: FieldError::Missing })
