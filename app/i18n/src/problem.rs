@@ -1,7 +1,7 @@
 //! Messages for errors and invalid fields: the problem, its consequence and the next step.
 
 use menagerie_model::{
-    Role,
+    OperationId, Role,
     error::AppError,
     form_field::{Field, FieldError},
     self_service::policy::PolicyCheck,
@@ -35,7 +35,6 @@ pub struct ProblemMessages {
 pub(crate) enum Rejection {
     /// An error that the URL describes in full. For the other variants, it carries only the kind.
     Error(Box<AppError>),
-    Busy,
     Blocked,
     Incomplete,
     Forbidden,
@@ -49,6 +48,7 @@ impl Rejection {
     /// Returns `None` if the form was not rejected.
     pub(crate) fn parse(form: &FormError) -> Option<Self> {
         let number = |text: &str| text.parse().unwrap_or(0);
+        let operation = || OperationId(form.operation.clone());
         let error = match form.problem.as_str() {
             "" => return None,
             "sign_in_refused" => {
@@ -63,7 +63,9 @@ impl Rejection {
             "account_disabled" => AppError::AccountDisabled,
             "token_refused" => AppError::TokenRefused,
             "plan_outdated" => AppError::PlanOutdated,
-            "busy" => return Some(Self::Busy),
+            "busy" => AppError::Busy { operation: operation() },
+            "operation_stopped" => AppError::OperationStopped { operation: operation() },
+            "operation_unseen" => AppError::OperationUnseen { operation: operation() },
             "approval_required" => AppError::ApprovalRequired,
             "outside_window" => AppError::OutsideWindow { until: form.parse_details() },
             "no_request" => AppError::NoRequest { id: String::new() },
@@ -169,6 +171,9 @@ mod tests {
             AppError::ZnodeDenied { path, permission: AclPermission::Delete },
             AppError::RateLimited { wait_s: 20 },
             AppError::Changed,
+            AppError::Busy { operation: OperationId("op-1".into()) },
+            AppError::OperationStopped { operation: OperationId("op-1".into()) },
+            AppError::OperationUnseen { operation: OperationId("op-1".into()) },
         ] {
             let url = menagerie_routes::import_znodes(&name).with_problem(&error, "");
             let form: FormError = menagerie_routes::parse_query(url.split_once('?').unwrap().1);

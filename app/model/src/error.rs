@@ -161,7 +161,7 @@ pub enum AppError {
     },
     /// The confirmed plan no longer matches the current state.
     PlanOutdated,
-    /// Another operation is in progress on the ensemble.
+    /// Another operation is open on the ensemble's members, or on the same znodes.
     Busy {
         operation: OperationId,
     },
@@ -342,6 +342,8 @@ impl AppError {
         "invalid",
         "plan_outdated",
         "busy",
+        "operation_stopped",
+        "operation_unseen",
         "blocked",
         "package_faults",
         "package_blocked",
@@ -376,6 +378,16 @@ impl AppError {
         "too_large",
         "internal",
     ];
+
+    /// Returns the operation that the error is about.
+    pub const fn operation(&self) -> Option<&OperationId> {
+        match self {
+            Self::Busy { operation }
+            | Self::OperationStopped { operation }
+            | Self::OperationUnseen { operation } => Some(operation),
+            _ => None,
+        }
+    }
 
     /// Returns the HTTP status. This is the only mapping from errors to statuses.
     pub const fn status(&self) -> u16 {

@@ -22,8 +22,8 @@ impl Href {
     pub fn with_problem(&self, problem: &AppError, reason: &str) -> String {
         let mut pairs =
             vec![("problem", problem.into_str().to_owned()), ("reason", reason.to_owned())];
+        pairs.extend(problem.operation().map(|id| ("operation", id.to_string())));
         match problem {
-            AppError::Busy { operation } => pairs.push(("operation", operation.to_string())),
             AppError::SignInRefused { tries_left } => pairs.push(("tries", tries_left.to_string())),
             AppError::SignInThrottled { wait_s } | AppError::RateLimited { wait_s } => {
                 pairs.push(("wait", wait_s.to_string()))
@@ -79,7 +79,7 @@ pub struct FormError {
     pub problem: String,
     /// The reason that the user entered.
     pub reason: String,
-    /// The conflicting operation.
+    /// The operation that the error is about.
     pub operation: String,
     /// The remaining sign-in attempts.
     pub tries: String,
@@ -116,6 +116,7 @@ impl FormError {
             "" => None,
             "plan_outdated"
             | "busy"
+            | "operation_stopped"
             | "blocked"
             | "not_now"
             | "approval_required"
@@ -141,7 +142,8 @@ impl FormError {
             "too_large" => Some(413),
             "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),
             "sign_in_slowed" | "too_fast" => Some(429),
-            "cannot_record" | "cluster_silent" | "ensemble_silent" | "company_fails" => Some(503),
+            "cannot_record" | "operation_unseen" | "cluster_silent" | "ensemble_silent"
+            | "company_fails" => Some(503),
             "internal" | "not_recorded" => Some(500),
             _ => Some(400),
         }
@@ -171,7 +173,7 @@ impl FormError {
         serde_json::from_str(&self.details).ok()
     }
 
-    /// Returns the conflicting operation.
+    /// Returns the operation that the error is about.
     pub fn operation(&self) -> Option<OperationId> {
         (!self.operation.is_empty()).then(|| OperationId(self.operation.clone()))
     }

@@ -24,7 +24,7 @@ pub fn Problem(error: AppError) -> impl IntoView {
     }
     // A 503 may clear up soon. Don't reload automatically if the server is unreachable, or the
     // browser would show its own error page.
-    let retry = (error.status() == 503)
+    let retry = (error.status() == 503 && error.operation().is_none())
         .then(|| view! { <RetryButton auto_reload=error != AppError::Unreachable /> });
     let access_link = match &error {
         AppError::Forbidden { verb } => Some(routes::explain_access(*verb, "")),
@@ -49,6 +49,14 @@ pub fn Problem(error: AppError) -> impl IntoView {
             </a>
         }
     });
+    let operation = error.operation().map(|id| routes::operation(id).to_string());
+    let operation = operation.map(|href| {
+        view! {
+            <a class="btn primary" href=href>
+                {text.see_operation}
+            </a>
+        }
+    });
     let (href, label) = match is_signed_out {
         true => (routes::login(""), text.sign_in),
         false => (routes::fleet(&FleetQuery::default()), messages().shell.to_fleet),
@@ -57,6 +65,7 @@ pub fn Problem(error: AppError) -> impl IntoView {
         <ErrorPage title=description.message detail=description.advice>
             {retry}
             {parent}
+            {operation}
             <a class="btn" href=href.to_string()>
                 {label}
             </a>

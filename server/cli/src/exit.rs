@@ -7,7 +7,7 @@
 //! - 4: not found
 //! - 5: conflict (busy, outdated or expired)
 //! - 6: the server is unreachable
-//! - 7: stopped waiting (paused or timed out)
+//! - 7: stopped waiting (paused, timed out, or the progress can't be read)
 //! - 8: not started yet: the change was filed as a request
 //! - 9: `diff` found differences
 
@@ -49,7 +49,10 @@ impl Failure {
     pub(super) fn is_transient(&self) -> bool {
         match self {
             Self::Unreachable(_) | Self::Gateway(_) => true,
-            Self::Refused(problem) => matches!(problem.status, 502..=504),
+            // An operation that has started must not be asked for again.
+            Self::Refused(problem) => {
+                matches!(problem.status, 502..=504) && problem.operation.is_none()
+            }
             _ => false,
         }
     }
@@ -73,7 +76,8 @@ impl Failure {
             Self::Refused(problem) => match (problem.status, problem.kind.as_str()) {
                 (404, _) => 4,
                 (_, "blocked" | "package_blocked" | "operator_blocked") => 3,
-                (_, "platform_refused") => 1,
+                (_, "platform_refused" | "operation_stopped") => 1,
+                (_, "operation_unseen") => 7,
                 (409 | 412, _) => 5,
                 (500.., _) => 1,
                 _ => 3,

@@ -13,7 +13,7 @@ use crate::language::messages;
 #[schema(
     example = json!({
         "type": "urn:menagerie:busy",
-        "title": "Not started: another operation is running on this ensemble.",
+        "title": "Not started: another operation holds this ensemble or the same znodes.",
         "status": 409,
         "detail": "Wait until it has finished.",
         "kind": "busy",
@@ -78,12 +78,7 @@ impl Problem {
             AppError::BadParameter { name, .. } => Some(name.clone()),
             _ => None,
         };
-        let operation = match kind {
-            AppError::Busy { operation }
-            | AppError::OperationStopped { operation }
-            | AppError::OperationUnseen { operation } => Some(operation.0.clone()),
-            _ => None,
-        };
+        let operation = kind.operation().map(|id| id.0.clone());
         let request_id = match kind {
             AppError::Internal { request_id } if !request_id.is_empty() => Some(request_id.clone()),
             _ => None,

@@ -246,7 +246,17 @@ fn refusal_text(kind: &str) -> String {
         "plan_outdated" => {
             text!("The ensemble had changed since the plan.", "计划之后情况已变化。")
         }
-        "busy" => text!("Another operation was running.", "另一个操作正占用该集群。"),
+        "busy" => text!("Another operation was running.", "另一个操作正在进行。"),
+        "superseded" => {
+            text!("Another operation took over its znodes.", "另一个操作接管了它的 znode。")
+        }
+        "data_refused" => text!("The data could not be changed.", "无法修改数据。"),
+        "operation_stopped" => {
+            text!("Its operation stopped before its end.", "其操作在结束之前已停止。")
+        }
+        "operation_unseen" => {
+            text!("Its operation could not be followed.", "无法跟踪其操作的进度。")
+        }
         "blocked" => text!("A check failed.", "检查未通过。"),
         "not_now" => text!("The operation had already moved on.", "操作已进入下一阶段。"),
         "cluster_silent" => text!("The cluster did not answer.", "Kubernetes 集群没有应答。"),

@@ -20,7 +20,7 @@ pub const PROBLEMS: ProblemMessages = ProblemMessages {
     describe,
     form_error,
     sign_in: text!("Sign in", "登录"),
-    see_operation: text!("See the running operation", "查看正在进行的操作"),
+    see_operation: text!("See the operation", "查看该操作"),
     open_parent: text!("Open its parent", "打开父节点"),
     request: text!("Request", "请求"),
     token_limited: |role| {
@@ -127,16 +127,6 @@ fn describe(error: &AppError) -> ProblemText {
 fn form_error(form: &FormError) -> Option<ProblemText> {
     let (message, advice) = match Rejection::parse(form)? {
         Rejection::Error(error) => return Some(describe(&error)),
-        Rejection::Busy => (
-            text!(
-                "Not started: another operation is running on this ensemble.",
-                "没有写入：另一个操作正占用此集群。"
-            ),
-            text!(
-                "Wait until it has finished.",
-                "等它结束；同一时间只执行一个操作，以保证法定人数。"
-            ),
-        ),
         Rejection::Blocked => (
             text!("Blocked by a failed check.", "没有写入：检查未通过。"),
             text!("See the checks below.", "下面的检查说明是哪一项。"),

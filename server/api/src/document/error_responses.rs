@@ -214,11 +214,15 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "ZnodeConflict",
             409,
             "The znode has changed, or the change is not possible. Nothing was written, unless the \
-             detail says otherwise.",
-            with_policy(vec![AppError::ZnodeBlocked {
-                path: ZnodePath::root(),
-                blocker: ZnodeBlocker::Changed { version: 4 },
-            }]),
+             detail says otherwise or the kind is `operation_stopped`.",
+            with_policy(vec![
+                AppError::ZnodeBlocked {
+                    path: ZnodePath::root(),
+                    blocker: ZnodeBlocker::Changed { version: 4 },
+                },
+                AppError::Busy { operation: operation() },
+                AppError::OperationStopped { operation: operation() },
+            ]),
         ),
         response(
             "BackupConflict",
@@ -285,10 +289,11 @@ pub(super) fn all() -> Vec<ErrorResponse> {
             "Away",
             503,
             "Postgres, a cluster or an ensemble is unreachable, or Menagerie is still starting. \
-             Nothing was changed.",
+             Nothing was changed, unless `operation` names one that has started.",
             vec![
                 AppError::Starting,
                 AppError::CannotRecord,
+                AppError::OperationUnseen { operation: operation() },
                 AppError::ClusterUnreachable { cluster: "alpha".into() },
                 AppError::EnsembleUnreachable { name: ensemble() },
             ],

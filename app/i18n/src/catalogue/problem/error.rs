@@ -403,13 +403,10 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
         ),
         AppError::Busy { .. } => pair(
             text!(
-                "Not started: another operation is running on this ensemble.",
-                "没有写入：另一个操作正占用此集群。"
+                "Not started: another operation holds this ensemble or the same znodes.",
+                "未开始：另一个操作正占用此集群或相同的 znode。"
             ),
-            text!(
-                "Wait until it has finished.",
-                "等它结束；同一时间只执行一个操作，以保证法定人数。"
-            ),
+            text!("Wait until it has finished.", "请等待其结束。"),
         ),
         AppError::Blocked { fact } if let GuardFact::Policy(check) = &**fact => (
             message!("Blocked by a policy.", "策略不允许此变更。"),
