@@ -63,7 +63,7 @@ pub const ENSEMBLE: EnsembleMessages = EnsembleMessages {
     source,
     source_note: |from, at| message!("From {}, {}", "来源：{}，{}", source(from), at.format_utc()),
     operations: text!("Operations", "操作"),
-    no_operations: text!("None so far.", "还没有。"),
+    no_operations: text!("None on members so far.", "还没有针对成员的操作。"),
     all_operations: text!("All operations", "全部操作"),
     pending_request: text!("A change waits for approval.", "有变更等待审批。"),
     scheduled_request: text!("A change waits for its start.", "有变更等待开始。"),

@@ -104,7 +104,7 @@ pub fn group_by_incident(entries: Vec<Entry>, ongoing: Option<Incident>) -> Vec<
             Event::Health { health, maintenance } => {
                 state = Incident::open(Some(at), *health, *maintenance)
             }
-            Event::Operation(row) => operation = Some((at, row.ended_at)),
+            Event::Operation(row) if is_operation(event) => operation = Some((at, row.ended_at)),
             _ => {}
         }
         if let Some(EntryGroup { incident: Some(incident), entries }) = groups.last_mut()
@@ -149,14 +149,14 @@ pub fn group_by_incident(entries: Vec<Entry>, ongoing: Option<Incident>) -> Vec<
 
 /// Returns whether the event is an act from outside. A container's restart may only be a symptom.
 const fn is_trigger(event: &Event) -> bool {
-    matches!(
-        event,
-        Event::Member { event: MemberEvent::PodDeleted, .. }
-            | Event::Operation(_)
-            | Event::Size { .. }
-            | Event::Template { .. }
-            | Event::Settings
-    )
+    is_operation(event)
+        || matches!(
+            event,
+            Event::Member { event: MemberEvent::PodDeleted, .. }
+                | Event::Size { .. }
+                | Event::Template { .. }
+                | Event::Settings
+        )
 }
 
 /// Returns the entry that heads an incident: its operation, the first cause with evidence, the last
@@ -177,8 +177,9 @@ fn oldest(entries: &[Entry], is_wanted: fn(&Event) -> bool) -> Option<&Entry> {
     entries.iter().rev().find(|(_, event)| is_wanted(event))
 }
 
-fn is_operation(event: &Event) -> bool {
-    matches!(event, Event::Operation(_))
+/// A data operation doesn't count, because it explains nothing that happens to the members.
+const fn is_operation(event: &Event) -> bool {
+    matches!(event, Event::Operation(row) if !row.action.is_data())
 }
 
 fn is_root_cause(event: &Event) -> bool {

@@ -15,14 +15,19 @@ use crate::{
 const MAX_REQUEST_DELAY: Duration = Duration::from_secs(20);
 
 const WITHOUT_INTENT: &str = "select o.action || ' ' || o.id::text || ' has no row in the audit' from operation o
-    where not exists (select 1 from audit_event a where a.operation = o.id and a.kind = 'intent' and a.action = o.action)";
+    where not exists (select 1 from audit_event a where a.operation = o.id and a.kind = 'intent'
+      and (a.action = o.action
+        or o.locked_host is not null and a.action not in ('pause', 'continue', 'abort')))";
 const WITHOUT_OUTCOME: &str = "select o.action || ' ' || o.id::text || ' ended as ' || o.state ||
        ' and the audit does not say so' from operation o
     where o.ended_at is not null and not exists (select 1 from audit_event a
        join audit_event e on e.intent = a.number
-        where a.operation = o.id and a.kind = 'intent' and a.action = o.action)";
+        where a.operation = o.id and a.kind = 'intent'
+      and (a.action = o.action
+        or o.locked_host is not null and a.action not in ('pause', 'continue', 'abort')))";
 const OPERATIONS: &str = "select namespace, (extract(epoch from asked_at) * 1000)::bigint,
-    (extract(epoch from coalesce(ended_at, now())) * 1000)::bigint from operation";
+    (extract(epoch from coalesce(ended_at, now())) * 1000)::bigint from operation
+    where locked_host is null";
 const COUNT_CONTROL_REQUESTS: &str = "select count(*) from audit_event where kind = 'intent' and \
     operation = $1::uuid and action = $2";
 

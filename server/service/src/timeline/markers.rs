@@ -8,11 +8,12 @@ use menagerie_model::{
     timeline::{Entry, Event, Marker, series::Series},
 };
 
+/// Returns the operations that get a band: those on the members.
 pub(super) fn operations_in(entries: &[Entry]) -> Vec<OperationRow> {
     entries
         .iter()
         .filter_map(|(_, event)| match event {
-            Event::Operation(row) => Some(row.clone()),
+            Event::Operation(row) if !row.action.is_data() => Some(row.clone()),
             _ => None,
         })
         .collect()
@@ -47,7 +48,7 @@ fn is_in_band(operations: &[OperationRow], at: Timestamp) -> bool {
 mod tests {
     use menagerie_model::{
         EnsembleName, OperationId,
-        actions::ActionKind,
+        actions::{ActionKind, data::DataAction},
         operations::OperationState,
         timeline::MemberEvent,
         timestamp::{HOUR, MINUTE},
@@ -71,6 +72,9 @@ mod tests {
             requested_at: at(10).plus_ms(500),
             ended_at: Some(at(20)),
         };
+        let clean_up =
+            OperationRow { action: ActionKind::Data(DataAction::ClearZnode), ..restart.clone() };
+        assert_eq!(operations_in(&[(at(10), Event::Operation(clean_up))]), []);
         let entries = [
             member(21, MemberEvent::PodDeleted),
             member(15, MemberEvent::Restarted(None)),

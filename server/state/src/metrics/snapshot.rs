@@ -88,7 +88,8 @@ impl StateGauges {
             "1 for each Kubernetes read permission that Menagerie lacks.",
             self.forbidden.clone(),
         );
-        let help = "Open operations across all replicas; absent while Postgres doesn't respond.";
+        let help = "Open operations on members across all replicas; absent while Postgres doesn't \
+            respond.";
         registry.register("operations_open", help, self.open_operations.clone());
         let help = "When the last complete backup of an ensemble began, in seconds since 1970; 0 \
             if all are incomplete, absent if there are none.";

@@ -37,6 +37,8 @@ pub fn rank_suspects(entries: Vec<Entry>, series: &Series, at: Timestamp) -> Vec
 
 fn weight(event: &Event) -> i64 {
     match event {
+        // It only adds load.
+        Event::Operation(row) if row.action.is_data() => 400,
         Event::Operation(_) => 1_000,
         Event::Size { .. }
         | Event::Template { .. }
