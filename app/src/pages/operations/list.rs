@@ -1,7 +1,7 @@
 //! The list of operations, newest first, filtered by the URL. Open operations update live, but rows
 //! keep their positions.
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use leptos::{either::Either, prelude::*, task::spawn_local};
 use menagerie_model::{
@@ -16,9 +16,11 @@ use crate::{
     components::{ChangeKind, OperationBadge, PageTitle, changes_header},
     i18n::messages,
     server_fns,
-    state::{Frame, subscribe, use_frame, use_query},
+    state::{Frame, subscribe, use_frame, use_interval, use_query},
     ui::{Ago, Elapsed, Empty, IconName, Loaded, Pager, clear_filters, help_step},
 };
+
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The list's reactive state, with one signal per row. New rows are only counted until the user
 /// refreshes.
@@ -86,11 +88,15 @@ fn list_url(query: &OperationQuery) -> String {
 }
 
 /// Reads the list again whenever the frame's stream reports a change of the ensemble's operations.
+/// It doesn't report data operations, so the list is polled too.
 fn follow_frame(frame: Frame, query: OperationQuery, state: PageState) {
     let recent = Memo::new(move |_| {
         frame.latest.with(|page| page.as_ref().map(|page| page.operations.clone()))
     });
+    let poll = RwSignal::new(());
+    use_interval(POLL_INTERVAL, move || poll.set(()));
     Effect::new(move |_| {
+        poll.track();
         let Some(seen) = recent.get() else { return };
         let page = server_fns::list_operations(OperationQuery {
             ensemble: untrack(|| frame.filter()),

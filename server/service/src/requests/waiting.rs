@@ -1,13 +1,17 @@
-//! The changes that wait for a person. Every page counts them, so the unfinished requests are
-//! cached.
+//! The changes that wait for a person. Every page counts them, so the unfinished requests and the
+//! paused data operations are cached.
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleStatus, Language, VariantArray, Verb,
     access::Rights,
+    actions::data::DataChange,
     operations::{ControlRequest, OperationRow, OperationState},
     requests::{ChangeRequest, Subject},
     self_service::request_state::RequestState,
@@ -24,7 +28,16 @@ use crate::boxed;
 const MAX_CACHED: i64 = 1_000;
 
 #[derive(Default)]
-pub struct RequestCache(watch::Sender<Arc<Unfinished>>);
+pub struct RequestCache {
+    unfinished: watch::Sender<Arc<Unfinished>>,
+    paused: watch::Sender<Arc<Vec<PausedOperation>>>,
+}
+
+/// A data operation, with the change that says who may continue it.
+struct PausedOperation {
+    row: OperationRow,
+    change: DataChange,
+}
 
 #[derive(Default)]
 struct Unfinished {
@@ -36,14 +49,15 @@ struct Unfinished {
 
 impl RequestCache {
     fn current(&self) -> Arc<Unfinished> {
-        self.0.borrow().clone()
+        self.unfinished.borrow().clone()
     }
 }
 
 impl RequestService {
-    /// Reads the requests that have changed into the cache.
+    /// Reads the requests and the paused data operations that have changed into the cache.
     #[boxed]
     pub async fn refresh_unfinished_requests(&self) -> Result<()> {
+        self.refresh_paused_operations().await?;
         let cached = self.cache.current();
         let revisions = self.store.unfinished_requests(MAX_CACHED).await?;
         if revisions == cached.revisions {
@@ -55,8 +69,28 @@ impl RequestService {
             self.store.find_requests(&changed).await?.into_iter().map(Arc::new).collect();
         requests.extend(cached.requests.iter().filter(|stored| is_unchanged(&stored.id)).cloned());
         requests.sort_by_key(|stored| Reverse(stored.id));
-        self.cache.0.send_replace(Arc::new(Unfinished { revisions, requests }));
+        self.cache.unfinished.send_replace(Arc::new(Unfinished { revisions, requests }));
         Ok(())
+    }
+
+    async fn refresh_paused_operations(&self) -> Result<()> {
+        let cached = self.cache.paused.borrow().clone();
+        let mut paused = Vec::new();
+        for row in self.store.paused_data_operations(MAX_CACHED).await? {
+            let change = match cached.iter().find(|known| known.row.id == row.id) {
+                Some(known) => Some(known.change.clone()),
+                None => self.read_data_change(&row).await,
+            };
+            paused.extend(change.map(|change| PausedOperation { row, change }));
+        }
+        self.cache.paused.send_replace(Arc::new(paused));
+        Ok(())
+    }
+
+    async fn read_data_change(&self, row: &OperationRow) -> Option<DataChange> {
+        let found = self.store.find_operation(&row.id).await;
+        let operation = found.ok_or_debug("could not read a paused operation").flatten()?;
+        Some(operation.plan.intent.data()?.change.clone())
     }
 
     /// Counts the requests that the caller can decide, and the paused changes that they can
@@ -90,7 +124,12 @@ impl RequestService {
             row.state == OperationState::Paused
                 && rights.may(row.action.descriptor().verb, &row.ensemble)
         };
-        open.iter().flat_map(|open| open.values()).filter(can_continue).cloned().collect()
+        let on_members = open.iter().flat_map(|open| open.values()).filter(can_continue);
+        let paused = self.cache.paused.borrow().clone();
+        let on_data = paused.iter().filter(|PausedOperation { row, change }| {
+            rights.may(Verb::View, &row.ensemble) && change.is_permitted(rights, &row.ensemble)
+        });
+        on_members.chain(on_data.map(|operation| &operation.row)).cloned().collect()
     }
 
     pub(super) fn paused_bulk_changes(&self, rights: &Rights) -> Vec<ChangeRequest> {

@@ -16,6 +16,8 @@ use super::feed::Feed;
 /// Evidence of a running step is written to Postgres, maybe by another replica, so no notification
 /// announces it.
 const POLL_INTERVAL: Duration = Duration::from_millis(700);
+/// No notification announces a data operation either.
+const LIST_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The feed of one operation's page.
 pub(super) struct OperationFeed {
@@ -74,6 +76,10 @@ impl OperationsFeed {
 
 impl Feed for OperationsFeed {
     type Page = OperationsPage;
+
+    fn next_poll(&self) -> Instant {
+        Instant::now() + LIST_POLL_INTERVAL
+    }
 
     fn reset(&mut self) {}
 

@@ -39,6 +39,20 @@ impl Store {
         rows.into_iter().map(|row| self.read_operation_row(row)).collect()
     }
 
+    /// Lists the paused data operations of all ensembles, newest first.
+    pub async fn paused_data_operations(&self, limit: i64) -> Result<Vec<OperationRow>> {
+        let rows = sqlx::query_as!(
+            ListedRow,
+            "select id, cluster, namespace, ensemble, action, size_from, size_to, state, steps_done,
+               steps_total, asked_by, asked_at, ended_at
+             from operation where ended_at is null and locked_host is not null and state = 'paused'
+             order by id desc limit $1",
+            limit,
+        );
+        let rows = run_query("read the paused data operations", rows.fetch_all(&self.pool)).await?;
+        Ok(self.readable_operations(rows))
+    }
+
     /// Lists the latest operations on an ensemble's members, newest first.
     pub async fn recent_operations(
         &self,
