@@ -2,10 +2,11 @@
 
 use menagerie_model::{
     EnsembleStatus, MyId, Timestamp,
+    actions::ActionKind,
     ensemble::operator_problem::OperatorProblem,
     operations::{
-        Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState,
-        StepRecord, StepState,
+        Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, Stall,
+        StepCount, StepRecord, StepState,
     },
     plan::Step,
 };
@@ -23,6 +24,15 @@ pub struct OperationMessages {
     pub detail: fn(&Operation, Timestamp) -> String,
     /// Explains why the operation failed or paused.
     pub failure: fn(&FailureReason) -> String,
+    /// The znodes that a step has handled, and the time left. It has no full stop.
+    pub count: fn(StepCount) -> String,
+    /// Says why a step makes no progress, and that it will try again.
+    pub stall: fn(&Stall) -> String,
+    pub znodes_done: &'static str,
+    /// The title of the facts in a data operation's plan.
+    pub as_planned: &'static str,
+    pub to_znode: &'static str,
+    pub undo_hint: &'static str,
     pub quorum: &'static str,
     /// The state of the quorum. If the operation is still open (`true`), adds that it pauses when
     /// too few voters are left.
@@ -51,8 +61,8 @@ pub struct OperationMessages {
     pub elections: &'static str,
     pub none: &'static str,
     /// The button for a control request. The flag is whether the operation is paused.
-    pub control_label: fn(ControlRequest, bool) -> &'static str,
-    pub control_pending: fn(ControlRequest) -> &'static str,
+    pub control_label: fn(ActionKind, ControlRequest, bool) -> &'static str,
+    pub control_pending: fn(ActionKind, ControlRequest) -> &'static str,
     pub audit: &'static str,
     pub filter: &'static str,
     pub all: &'static str,

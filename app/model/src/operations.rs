@@ -105,6 +105,18 @@ impl StepRecord {
             stall: None,
         }
     }
+
+    /// Returns how far the step has got, with the time left only while it makes progress.
+    pub fn current_count(&self) -> Option<StepCount> {
+        let count = self.count?;
+        let is_moving = self.state == StepState::Running && self.stall.is_none();
+        Some(StepCount { remaining_s: count.remaining_s.filter(|_| is_moving), ..count })
+    }
+
+    /// Returns what the step waits for. A step that is paused or has ended waits for nothing.
+    pub fn current_stall(&self) -> Option<&Stall> {
+        self.stall.as_ref().filter(|_| self.state == StepState::Running)
+    }
 }
 
 /// The znodes that a step has handled.
@@ -124,6 +136,12 @@ pub struct Stall {
 }
 
 impl Operation {
+    /// Returns how far the step has got that is running, or at which the operation has stopped.
+    pub fn current_count(&self) -> Option<StepCount> {
+        let mut unfinished = self.steps.iter().filter(|record| record.state != StepState::Done);
+        unfinished.find_map(StepRecord::current_count)
+    }
+
     /// Removes the paths of a data operation, unless these rights suffice to read them.
     pub fn hide_paths(&mut self, rights: &Rights) {
         let Intent::Data(data) = &mut self.plan.intent else { return };
@@ -178,5 +196,30 @@ pub fn move_leader_last(steps: &mut [StepRecord], leader: MyId) {
     let from = waiting.iter().position(|index| leads(&steps[*index]));
     for pair in from.map(|from| waiting[from..].windows(2)).into_iter().flatten() {
         steps.swap(pair[0], pair[1]);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_running_step_has_time_left_or_stall() {
+        let stall = Stall { since: Timestamp::from_ms(0), cause: FailureReason::EnsembleGone };
+        for (state, is_stalled, expected) in [
+            (StepState::Running, false, (Some(30), false)),
+            (StepState::Running, true, (None, true)),
+            (StepState::Waiting, true, (None, false)),
+            (StepState::Failed, false, (None, false)),
+        ] {
+            let record = StepRecord {
+                state,
+                count: Some(StepCount { done: 5, total: Some(9), remaining_s: Some(30) }),
+                stall: is_stalled.then(|| stall.clone()),
+                ..StepRecord::waiting(Step::Recheck)
+            };
+            let remaining_s = record.current_count().unwrap().remaining_s;
+            assert_eq!((remaining_s, record.current_stall().is_some()), expected, "{state:?}");
+        }
     }
 }

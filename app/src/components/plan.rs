@@ -74,9 +74,7 @@ pub fn PlanView(
         view! {
             <div class="cols">
                 <div class="stack">
-                    {plan.values_to_deploy().map(values_to_deploy)}
-                    <PlanSteps steps=plan.steps.clone() />
-                    <Writes writes=plan.writes.clone() steps=plan.steps.len() as u16 />
+                    {plan.values_to_deploy().map(values_to_deploy)} {steps_and_writes(&plan)}
                 </div>
                 <aside class="stack">{guards} {confirm}</aside>
             </div>
@@ -110,13 +108,7 @@ pub fn PlanPreview(plan: Plan) -> impl IntoView {
         />
     };
     let checks = checks(&plan);
-    let count = plan.steps.len() as u16;
-    let steps = (count > 0).then(|| {
-        view! {
-            <PlanSteps steps=plan.steps />
-            <Writes writes=plan.writes steps=count />
-        }
-    });
+    let steps = (!plan.steps.is_empty()).then(|| steps_and_writes(&plan));
     view! {
         {verdict}
         {checks}
@@ -219,37 +211,52 @@ fn Header(
     }
 }
 
-/// The steps of a plan with the quorum during each.
-#[component]
-fn PlanSteps(steps: Vec<PlannedStep>) -> impl IntoView {
+/// Renders the steps with the quorum during each, and the writes. A data operation has only steps.
+fn steps_and_writes(plan: &Plan) -> AnyView {
     let text = &messages().plan;
-    let rows = steps.into_iter().map(step_row).collect_view();
-    view! {
-        <Panel id="steps" title=text.steps note=text.steps_note>
+    let is_on_members = plan.intent.data().is_none();
+    let note = if is_on_members { text.steps_note } else { "" };
+    let rows = plan.steps.iter().map(|planned| step_row(planned, is_on_members)).collect_view();
+    let steps = plan.steps.len() as u16;
+    let writes = is_on_members.then(|| plan.writes.clone());
+    let writes = writes.map(|writes| view! { <Writes writes steps /> });
+    erased(view! {
+        <Panel id="steps" title=text.steps note=note>
             <ol class="steps">{rows}</ol>
         </Panel>
-    }
+        {writes}
+    })
 }
 
-fn step_row(planned: PlannedStep) -> impl IntoView {
+fn step_row(planned: &PlannedStep, is_on_members: bool) -> AnyView {
+    let text = &messages().plan;
+    let (step, note) = ((text.step)(&planned.step), (text.step_note)(&planned.step));
+    let forecast = is_on_members.then(|| forecast(planned.clone()));
+    erased(view! {
+        <li>
+            <span class="mk"></span>
+            <span class="what">{step}</span>
+            {forecast}
+            <p class="sub">{note}</p>
+        </li>
+    })
+}
+
+/// Renders a step's estimated time, and the quorum meanwhile.
+fn forecast(planned: PlannedStep) -> impl IntoView {
     let text = &messages().plan;
     let margin = (text.survives)(&planned.during);
     // Without voters, there is no bar to render.
     let bar = (!planned.during.voters.is_empty())
         .then(|| view! { <QuorumBarView bar=planned.during.clone() /> });
     view! {
-        <li>
-            <span class="mk"></span>
-            <span class="what">{(text.step)(&planned.step)}</span>
-            <span class="sv">
-                <span class="t">
-                    {(messages().time.duration)(u64::from(planned.estimate_s) * 1000)}
-                </span>
-                {bar}
-                <b>{margin}</b>
+        <span class="sv">
+            <span class="t">
+                {(messages().time.duration)(u64::from(planned.estimate_s) * 1000)}
             </span>
-            <p class="sub">{(text.step_note)(&planned.step)}</p>
-        </li>
+            {bar}
+            <b>{margin}</b>
+        </span>
     }
 }
 

@@ -101,7 +101,7 @@ pub(super) async fn get(
     Ok(Json(services.operations().get_operation(&cx, &OperationId(path.id)).await?.into()))
 }
 
-/// Pauses an operation after its current step.
+/// Pauses an operation after its current step, or a data operation within it.
 #[utoipa::path(
     post,
     path = "/operations/{id}/pause",
@@ -112,7 +112,7 @@ pub(super) async fn get(
         (
             status = 202,
             body = Operation,
-            description = "The request was recorded and takes effect between steps."
+            description = "The request was recorded and takes effect as soon as that is safe."
         )
     )
 )]
@@ -134,7 +134,7 @@ pub(super) async fn pause(
         (
             status = 202,
             body = Operation,
-            description = "The request was recorded and takes effect between steps."
+            description = "The request was recorded and takes effect as soon as that is safe."
         )
     )
 )]
@@ -145,7 +145,7 @@ pub(super) async fn resume(
     control(caller, path, ControlRequest::Continue).await
 }
 
-/// Aborts an operation after its current step.
+/// Aborts an operation after its current step, or a data operation within it.
 #[utoipa::path(
     post,
     path = "/operations/{id}/abort",
@@ -156,7 +156,7 @@ pub(super) async fn resume(
         (
             status = 202,
             body = Operation,
-            description = "The request was recorded and takes effect between steps."
+            description = "The request was recorded and takes effect as soon as that is safe."
         )
     )
 )]

@@ -221,7 +221,7 @@ pub enum Operations {
         /// The operation's ID.
         id: String,
     },
-    /// Pause after the current step.
+    /// Pause after the current step. A data operation pauses within it.
     Pause {
         /// The operation's ID.
         id: String,
@@ -231,7 +231,7 @@ pub enum Operations {
         /// The operation's ID.
         id: String,
     },
-    /// Abort after the current step.
+    /// Abort after the current step. A data operation aborts within it.
     Abort {
         /// The operation's ID.
         id: String,

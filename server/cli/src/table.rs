@@ -135,14 +135,17 @@ pub fn plan(plan: &Plan) -> String {
 
 /// Formats a plan's verdict, checks and steps.
 pub fn plan_review(plan: &Plan) -> String {
-    let mut steps = table(&["STEP", "WHAT", "QUORUM DURING", "ABOUT"]);
+    // A data operation has no quorum and no estimates.
+    let columns = if plan.action.is_data() { 2 } else { 4 };
+    let mut steps = table(&["STEP", "WHAT", "QUORUM DURING", "ABOUT"][..columns]);
     for (number, step) in plan.steps.iter().enumerate() {
-        steps.add_row([
+        let cells = [
             (number + 1).to_string(),
             step.says.clone(),
             step.quorum.clone(),
             format!("{} s", step.about_s),
-        ]);
+        ];
+        steps.add_row(cells[..columns].to_vec());
     }
     let mut guards: Vec<String> = plan
         .guards
@@ -213,16 +216,19 @@ pub fn operations(items: &[OperationRow]) -> String {
 }
 
 pub fn operation(operation: &Operation) -> String {
-    let mut steps = table(&["STEP", "WHAT", "STATE", "ENDED"]);
+    let row = &operation.row;
+    let columns = if row.action.is_data() { 5 } else { 4 };
+    let mut steps = table(&["STEP", "WHAT", "STATE", "ENDED", "PROGRESS"][..columns]);
     for (number, step) in operation.progress.iter().enumerate() {
-        steps.add_row([
+        let cells = [
             (number + 1).to_string(),
             step.says.clone(),
             words::step_state(step.state),
             or_dash(step.ended_at.map(ago)),
-        ]);
+            or_dash(step.describe_count()),
+        ];
+        steps.add_row(cells[..columns].to_vec());
     }
-    let row = &operation.row;
     let action = label(row.action, messages().plan.action_title);
     let state = label(row.state, messages().operation.state);
     let head = format!(
@@ -230,10 +236,12 @@ pub fn operation(operation: &Operation) -> String {
         row.id,
         full_name(&row.cluster, &row.namespace, &row.ensemble)
     );
-    let reason = operation.why.as_ref().map(|reason| format!("\n{reason}")).unwrap_or_default();
+    let stall = operation.progress.iter().find_map(|step| step.waiting_for.as_ref());
+    let reason =
+        operation.why.as_ref().or(stall).map(|reason| format!("\n{reason}")).unwrap_or_default();
     let pending = operation
         .wish
-        .map(|request| format!("\n{}", (messages().operation.control_pending)(request)))
+        .map(|request| format!("\n{}", (messages().operation.control_pending)(row.action, request)))
         .unwrap_or_default();
     format!("{head}\n{}{reason}{pending}\n\n{}", operation.headline, steps.trim_fmt())
 }

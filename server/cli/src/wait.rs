@@ -3,7 +3,7 @@
 
 use std::time::{Duration, Instant};
 
-use menagerie_model::operations::OperationState;
+use menagerie_model::operations::{OperationState, StepState};
 use menagerie_wire::Operation;
 
 use super::{
@@ -64,10 +64,7 @@ pub(crate) async fn wait_since(
         let response: Reply<Operation> =
             client.with_retries(async || client.get(&["operations", id], &[]).await).await?;
         let operation = &response.body;
-        progress::set(format!(
-            "{} of {} steps done: {}",
-            operation.row.steps_done, operation.row.steps, operation.headline
-        ));
+        progress::set(progress_line(operation));
         let state = operation.row.state;
         paused_since =
             (state == OperationState::Paused).then(|| paused_since.unwrap_or_else(Instant::now));
@@ -104,6 +101,20 @@ pub(crate) async fn wait_since(
             WaitState::Pending => tokio::time::sleep(POLL_INTERVAL).await,
         }
     }
+}
+
+/// Says how far an operation has got, and what its running step waits for.
+fn progress_line(operation: &Operation) -> String {
+    let running = operation.progress.iter().find(|step| step.state == StepState::Running);
+    let detail =
+        running.and_then(|step| step.waiting_for.clone().or_else(|| step.describe_count()));
+    format!(
+        "{} of {} steps done: {}{}",
+        operation.row.steps_done,
+        operation.row.steps,
+        operation.headline,
+        detail.map(|detail| format!(": {detail}")).unwrap_or_default()
+    )
 }
 
 /// Formats the operation's headline and failure reason.

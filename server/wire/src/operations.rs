@@ -3,7 +3,8 @@
 use menagerie_model::{
     actions::ActionKind,
     operations::{
-        Check, Condition, ControlRequest, FailureReason, OperationState, StepRecord, StepState,
+        Check, Condition, ControlRequest, FailureReason, OperationState, StepCount, StepRecord,
+        StepState,
     },
 };
 use menagerie_view::operations::OperationPage;
@@ -38,7 +39,8 @@ pub struct OperationRow {
     pub ensemble: String,
     /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`,
     /// `replace`, `expand_volumes`, `adopt`, `undo_adoption`, `restore`, `recover`, `stop`, `start`
-    /// or `delete`.
+    /// or `delete`. A data operation has `delete_znode`, `clear_znode`, `copy_znode`, `move_znode`,
+    /// `set_znode_acl`, `import_znodes` or `undo_znode_change`. The list is open: expect others.
     #[schema(value_type = String)]
     pub action: ActionKind,
     /// `queued`, `running`, `paused`, `succeeded`, `failed` or `aborted`.
@@ -144,7 +146,8 @@ pub struct Operation {
     /// Why the operation failed or stalled: `kubernetes_refused`, `conflict`, `reconfig_refused`,
     /// `timed_out`, `guard_failed`, `ensemble_gone`, `deletion_hangs`, `image_not_pulled`,
     /// `pod_not_placed`, `pod_not_as_written`, `data_lost`, `owner_idle`, `trigger_unheard` or
-    /// `restore_failed`.
+    /// `restore_failed`. A data operation can also have `data_refused`, or `superseded` if another
+    /// operation has taken over its znodes.
     #[schema(value_type = Option<String>)]
     pub trouble: Option<FailureKind>,
     /// A human-readable explanation of `trouble`.
@@ -249,12 +252,42 @@ pub struct Step {
     #[schema(value_type = Option<String>, format = DateTime)]
     pub ended_at: Option<Time>,
     pub checks: Vec<Evidence>,
+    /// The znodes that a step of a data operation has handled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub done: Option<u64>,
+    /// The znodes that it has to handle, once that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub total: Option<u64>,
+    /// The seconds left at the recent pace, while it makes progress.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub remaining_s: Option<u32>,
+    /// Why it makes no progress, while it waits to try again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub waiting_for: Option<String>,
+}
+
+impl Step {
+    /// Says how far a step of a data operation has got.
+    pub fn describe_count(&self) -> Option<String> {
+        let count =
+            StepCount { done: self.done?, total: self.total, remaining_s: self.remaining_s };
+        Some((messages().operation.count)(count))
+    }
 }
 
 impl From<StepRecord> for Step {
     fn from(record: StepRecord) -> Self {
+        let count = record.current_count();
         Self {
             says: (messages().plan.step)(&record.step),
+            done: count.map(|count| count.done),
+            total: count.and_then(|count| count.total),
+            remaining_s: count.and_then(|count| count.remaining_s),
+            waiting_for: record.current_stall().map(messages().operation.stall),
             state: record.state,
             started_at: record.started_at.map(Time::from),
             ended_at: record.ended_at.map(Time::from),

@@ -194,7 +194,7 @@ impl From<model::Cause> for RequestCause {
     })
 )]
 pub struct RequestPreview {
-    /// The fresh plan of an operation.
+    /// The fresh plan of an operation. A change of znodes that runs as one has it too.
     pub plan: Option<Plan>,
     /// The writes of a change that isn't an operation.
     pub change: Option<DirectPreview>,

@@ -2,8 +2,8 @@ use menagerie_model::{
     EnsembleStatus, Timestamp,
     actions::ActionKind,
     operations::{
-        Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState,
-        StepState,
+        Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, Stall,
+        StepCount, StepState,
     },
     plan::Step,
 };
@@ -33,6 +33,15 @@ pub const OPERATION: OperationMessages = OperationMessages {
     headline,
     detail,
     failure,
+    count: znodes_done,
+    stall,
+    znodes_done: text!("Znodes done", "已处理的 znode"),
+    as_planned: text!("As planned", "计划内容"),
+    to_znode: text!("Open the znode", "打开该 znode"),
+    undo_hint: text!(
+        "If an undo was kept, you find it there.",
+        "如果保留了撤销数据，可在该页面撤销。"
+    ),
     quorum: text!("Quorum:", "法定人数："),
     quorum_text,
     progress: text!("Steps done", "已完成步骤"),
@@ -55,13 +64,17 @@ pub const OPERATION: OperationMessages = OperationMessages {
     leaderless: text!("Longest time without a leader", "最长无 Leader 时间"),
     elections: text!("Elections", "选举次数"),
     none: text!("none", "无"),
-    control_label: |request, paused| match (request, paused) {
+    control_label: |action, request, paused| match (request, paused) {
+        (ControlRequest::Pause, _) if action.is_data() => text!("Pause", "暂停"),
         (ControlRequest::Pause, _) => text!("Pause after this step", "本步骤后暂停"),
         (ControlRequest::Continue, true) => text!("Continue", "继续"),
         (ControlRequest::Continue, false) => text!("Don't pause", "不要暂停"),
         (ControlRequest::Abort, _) => text!("Abort", "中止"),
     },
-    control_pending: |request| match request {
+    control_pending: |action, request| match request {
+        ControlRequest::Pause if action.is_data() => {
+            text!("It will pause in a moment.", "即将暂停。")
+        }
         ControlRequest::Pause => text!("It will pause after this step.", "本步骤后将暂停。"),
         ControlRequest::Continue => text!("It will continue.", "将继续进行。"),
         ControlRequest::Abort => {
@@ -332,6 +345,9 @@ fn headline(operation: &Operation) -> String {
             message!("Paused automatically; no further changes", "已自动暂停；不再继续执行")
         }
         Headline::Paused => message!("Paused; no further changes", "已暂停；不再继续执行"),
+        Headline::Succeeded if operation.row.action.is_data() => {
+            names::done(operation.row.action).into()
+        }
         Headline::Succeeded => {
             message!("Done: {done}, {}", "完成：{done}，{}", elections(operation.elections))
         }
@@ -339,6 +355,7 @@ fn headline(operation: &Operation) -> String {
             message!("Failed at step {}: {}", "在第 {} 步失败：{}", number, (PLAN.step)(step))
         }
         Headline::Failed => message!("Failed", "失败"),
+        Headline::Aborted if operation.row.action.is_data() => message!("Aborted", "已中止"),
         Headline::Aborted => message!("Aborted after {done}", "完成 {done}后中止"),
     }
 }
@@ -361,7 +378,25 @@ fn detail(operation: &Operation, now: Timestamp) -> String {
         message!("took {}", "用时 {}", (TIME.duration)(ms))
     };
     let done = message!("Step {} of {}", "第 {} 步，共 {} 步", current_step_number(row), row.steps);
+    // A data operation stops within a step, so its count says how far it got.
+    let is_data = row.action.is_data();
+    let reached = operation.current_count().map(znodes_done);
+    let reached = reached.map(|reached| message!(" {reached}.", "{reached}。")).unwrap_or_default();
     match (failure, row.state) {
+        (Some(failure), _) if is_data => {
+            message!(
+                "{failure}{reached} Duration: {}.",
+                "{failure}{reached}用时 {}。",
+                (TIME.duration)(ms)
+            )
+        }
+        (None, OperationState::Paused) if is_data => message!(
+            "{done}.{reached} Continue when you are ready.",
+            "{done}。{reached}由你决定何时继续。"
+        ),
+        (None, OperationState::Failed | OperationState::Aborted) if is_data => {
+            message!("It {time}.{reached}", "{time}。{reached}")
+        }
         (Some(failure), _) => {
             message!(
                 "{failure} Completed steps are kept. Duration: {}.",
@@ -370,7 +405,9 @@ fn detail(operation: &Operation, now: Timestamp) -> String {
             )
         }
         (None, OperationState::Queued) => message!("Starting…", "引擎会在几秒内接手。"),
-        (None, OperationState::Running) => message!("{done}; {time}.", "{done}；{time}。"),
+        (None, OperationState::Running) => {
+            message!("{done}; {time}.{reached}", "{done}；{time}。{reached}")
+        }
         (None, OperationState::Paused) => message!(
             "{done} is next. Continue when you are ready.",
             "接下来是{done}。由你决定何时继续。"
@@ -378,6 +415,34 @@ fn detail(operation: &Operation, now: Timestamp) -> String {
         (None, OperationState::Succeeded) => message!("It {time}.", "{time}。"),
         (None, _) => message!("Completed steps are kept; it {time}.", "已完成的保持不变；{time}。"),
     }
+}
+
+fn znodes_done(count: StepCount) -> String {
+    let handled = match count.total {
+        Some(total) => message!(
+            "{} of {} done",
+            "已处理 {} 个，共 {}",
+            thousands(count.done),
+            super::count::znodes(total)
+        ),
+        None => message!("{} done", "已处理 {}", super::count::znodes(count.done)),
+    };
+    match count.remaining_s {
+        Some(seconds) if seconds > 0 => {
+            let left = (TIME.about)(u64::from(seconds) * 1000);
+            message!("{handled}, {left} left", "{handled}，还需{left}")
+        }
+        _ => handled,
+    }
+}
+
+fn stall(stall: &Stall) -> String {
+    let cause = match &stall.cause {
+        // Its advice is left out, because nobody needs to act yet.
+        FailureReason::DataRefused { error: Some(error) } => (PROBLEM.describe)(error).message,
+        cause => failure(cause),
+    };
+    message!("{cause} It will try again by itself.", "{cause}操作会自动重试。")
 }
 
 fn failure(failure: &FailureReason) -> String {
@@ -441,7 +506,10 @@ fn failure(failure: &FailureReason) -> String {
         FailureReason::PodNotAsWritten { pod, actual } => {
             message!("{pod} has unexpected values: {actual}.", "{pod} 的值与写入的不同：{actual}。")
         }
-        FailureReason::DataRefused { error: Some(error) } => (PROBLEM.describe)(error).message,
+        FailureReason::DataRefused { error: Some(error) } => {
+            let text = (PROBLEM.describe)(error);
+            message!("{} {}", "{}{}", text.message, text.advice).trim_end().to_owned()
+        }
         FailureReason::DataRefused { error: None } => message!(
             "Only those who may read its znodes see the reason.",
             "只有可以读取其 znode 的人才能看到原因。"

@@ -1,6 +1,7 @@
 //! The operation page: what it is waiting for, its steps with their evidence, and who requested it
 //! and why. It updates live or, without scripts, reloads while the operation is open.
 
+mod data;
 mod details;
 mod header;
 mod steps;
@@ -16,7 +17,7 @@ use menagerie_view::{live::LiveUpdate, operations::OperationPage};
 
 use self::{details::Details, header::Header, steps::Steps};
 use crate::{
-    adaptations::{memo, reactive},
+    adaptations::{erased, memo, reactive},
     components::{MemberCards, PageTitle, VerdictPanel, values_to_deploy},
     i18n::{messages, punctuation},
     pages::ensemble::overview::{Connect, OperationFrame},
@@ -73,13 +74,18 @@ fn Body(page: OperationPage) -> impl IntoView {
         None => latest.get(),
     }));
     let frame = Signal::derive(move || state.with(|page| page.frame.as_deref().cloned()));
+    let verdict = if row.action.is_data() {
+        erased(reactive(move || state.with(data::verdict)))
+    } else {
+        erased(view! { <Verdict state /> })
+    };
     view! {
         <PageTitle text=title />
         <OperationFrame name=row.ensemble page=frame />
         <div class="view operation-page">
             {is_open.then(|| view! { <noscript inner_html=RELOAD></noscript> })} <Header state />
-            <FormErrorNote error=form_error /> <Verdict state /> <Created state />
-            <AwaitedValues state /> <div class="cols">
+            <FormErrorNote error=form_error /> {verdict} <Created state /> <AwaitedValues state />
+            <div class="cols">
                 <Steps state />
                 <Details state />
             </div>

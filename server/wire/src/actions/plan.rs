@@ -38,7 +38,8 @@ pub struct Plan {
     pub ensemble: String,
     /// `create`, `scale`, `restart`, `configure`, `pod_template`, `security`, `upgrade`, `repair`,
     /// `replace`, `expand_volumes`, `adopt`, `undo_adoption`, `restore`, `recover`, `stop`, `start`
-    /// or `delete`.
+    /// or `delete`. A data operation has `delete_znode`, `clear_znode`, `copy_znode`, `move_znode`,
+    /// `set_znode_acl`, `import_znodes` or `undo_znode_change`. The list is open: expect others.
     #[schema(value_type = String)]
     pub action: ActionKind,
     /// `allowed`, `warned` or `blocked`.
@@ -295,15 +296,18 @@ impl From<&PolicyFact> for PolicyRule {
 #[schema(as = Planned)]
 pub struct PlanStep {
     pub says: String,
-    /// A description of the voters during the step.
+    /// A description of the voters during the step. Empty in a data operation.
     pub quorum: String,
-    /// The estimated duration in seconds.
+    /// The estimated duration in seconds. 0 in a data operation, which has no estimate.
     pub about_s: u16,
 }
 
 impl From<PlannedStep> for PlanStep {
     fn from(step: PlannedStep) -> Self {
-        let quorum = (messages().quorum_bar.describe)(&step.during);
+        let quorum = match step.step {
+            plan::Step::Data(_) => String::new(),
+            _ => (messages().quorum_bar.describe)(&step.during),
+        };
         Self { says: (messages().plan.step)(&step.step), quorum, about_s: step.estimate_s }
     }
 }

@@ -187,6 +187,12 @@ fn last_run(last: &LastRun, now: Timestamp) -> String {
 }
 
 fn detail(plan: &Plan) -> String {
+    if plan.intent.data().is_some() {
+        return message!(
+            "It runs as an operation, which shows its progress and can be paused or aborted.",
+            "它将作为操作运行，会显示进度，并且可以暂停或中止。"
+        );
+    }
     let impact = match Impact::choose(plan) {
         Impact::NoSteps => return message!("Nothing is written.", "不写入任何内容。"),
         Impact::Create => message!("Existing objects are not changed.", "不影响现有对象。"),

@@ -375,8 +375,9 @@ pub const fn step_note(step: &RestoreStep) -> &'static str {
     match step {
         RestoreStep::Verify => {
             text!(
-                "Nothing is stopped unless the store takes files and the backup is whole.",
-                "只有存储可写且备份完整，才会停止成员。"
+                "Nothing is stopped unless the store takes files and the backup is whole. Open \
+                 changes of znodes end when the operation starts.",
+                "只有存储可写且备份完整，才会停止成员。未完成的 znode 变更会在操作开始时终止。"
             )
         }
         RestoreStep::Hold { .. } => {

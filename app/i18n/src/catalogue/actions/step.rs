@@ -240,8 +240,9 @@ pub(super) fn step_note(step: &Step) -> String {
             "没有成员使用它。其上的数据也会消失。"
         ),
         Step::DeleteObject { .. } => message!(
-            "Deletes this exact object (by UID) and waits for its pods to go.",
-            "按计划时的 uid 删除；等到该对象和所有 Pod 都消失。"
+            "Deletes this exact object (by UID) and waits for its pods to go. Open changes of \
+             znodes end when the operation starts.",
+            "按计划时的 uid 删除；等到该对象和所有 Pod 都消失。未完成的 znode 变更会在操作开始时终止。"
         ),
         Step::SaveTenants { locks_out, .. } => sharing::step_note(*locks_out).into(),
         Step::Data(step) => data::step_note(step),

@@ -30,9 +30,10 @@ pub const DIRECT_CHANGE: DirectChangeMessages = DirectChangeMessages {
     },
     heading: text!("What changes", "变更内容"),
     counts: |znodes| {
+        let at_least = if znodes.job.is_some() { text!("At least ", "至少") } else { "" };
         message!(
-            "{} to create, {} to change, {} to delete",
-            "新建 {} 个，修改 {} 个，删除 {} 个",
+            "{at_least}{} to create, {} to change, {} to delete",
+            "{at_least}新建 {} 个，修改 {} 个，删除 {} 个",
             thousands(znodes.created),
             thousands(znodes.changed),
             thousands(znodes.deleted)
@@ -80,6 +81,16 @@ fn znode_title(znodes: &ZnodeEffect) -> String {
         AuditAction::SetZnodeQuota => message!("Change the quota of {path}", "修改 {path} 的配额"),
         AuditAction::CopyZnode => message!("Copy {path}", "复制 {path}"),
         AuditAction::MoveZnode => message!("Move {path}", "移动 {path}"),
+        AuditAction::DeleteZnode if znodes.job.is_some() => message!(
+            "Delete at least {} at {path}",
+            "删除 {path} 处的至少 {}",
+            count::znodes(znodes.deleted)
+        ),
+        AuditAction::ImportZnodes if znodes.job.is_some() => message!(
+            "Import at least {} at {path}",
+            "向 {path} 导入至少 {}",
+            count::znodes(znodes.created + znodes.changed)
+        ),
         AuditAction::DeleteZnode => {
             message!("Delete {} at {path}", "删除 {path} 处的 {}", count::znodes(znodes.deleted))
         }

@@ -1,12 +1,13 @@
-//! Details of the operation's request, and its impact on clients.
+//! Details of the operation's request, and its impact on clients or the facts of its plan.
 
 use leptos::{either::Either, prelude::*};
 use menagerie_model::audit::AuditQuery;
 use menagerie_routes as routes;
+use menagerie_view::operations::OperationPage;
 
 use super::PageState;
 use crate::{
-    adaptations::reactive,
+    adaptations::{erased, reactive},
     components::EnsembleTitle,
     i18n::{messages, punctuation},
     ui::{Ago, Dash, Panel},
@@ -18,6 +19,17 @@ pub fn Details(state: PageState) -> impl IntoView {
     let text = &messages().operation;
     let ensemble = state.with_untracked(|page| page.operation.row.ensemble.to_string());
     let audit = routes::audit(&AuditQuery { ensemble, ..AuditQuery::default() }).to_string();
+    let effect = if state.with_untracked(|page| page.operation.row.action.is_data()) {
+        erased(reactive(move || state.with(planned_facts)))
+    } else {
+        erased(view! {
+            <Panel id="felt" title=text.client_impact>
+                <div class="body">
+                    <ClientImpact state />
+                </div>
+            </Panel>
+        })
+    };
     view! {
         <aside class="stack gap">
             <Panel id="who" title=text.request_title>
@@ -28,13 +40,24 @@ pub fn Details(state: PageState) -> impl IntoView {
                     <a href=audit>{text.audit}</a>
                 </footer>
             </Panel>
-            <Panel id="felt" title=text.client_impact>
-                <div class="body">
-                    <ClientImpact state />
-                </div>
-            </Panel>
+            {effect}
         </aside>
     }
+}
+
+/// Lists what the plan of a data operation said. Those who may not read its paths get no facts.
+fn planned_facts(page: &OperationPage) -> Option<AnyView> {
+    let guards = page.operation.plan.own_guards();
+    let facts: Vec<String> = guards.map(|guard| (messages().plan.guard)(&guard.fact)).collect();
+    if facts.is_empty() {
+        return None;
+    }
+    let facts = facts.into_iter().map(|fact| view! { <p>{fact}</p> }).collect_view();
+    Some(erased(view! {
+        <Panel id="planned" title=messages().operation.as_planned>
+            <div class="body stack planned">{facts}</div>
+        </Panel>
+    }))
 }
 
 #[component]

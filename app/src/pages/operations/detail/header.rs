@@ -1,11 +1,8 @@
 //! The page header, with plain forms that pause, continue or abort the operation. These requests
-//! take effect between steps.
+//! take effect between steps, and in a data operation within the step.
 
 use leptos::prelude::*;
-use menagerie_model::{
-    OperationId,
-    operations::{ControlRequest, OperationState},
-};
+use menagerie_model::operations::{ControlRequest, OperationRow, OperationState};
 use menagerie_routes as routes;
 
 use super::PageState;
@@ -25,12 +22,13 @@ pub fn Header(state: PageState) -> impl IntoView {
             let row = &page.operation.row;
             let buttons = allowed_requests(row.state, operation.control_request)
                 .iter()
-                .map(|request| control_button(row.id.clone(), *request, row.state))
+                .map(|request| control_button(row, *request))
                 .collect::<Vec<_>>();
             let (prefix, suffix) = (messages().plan.title)(&operation.plan);
-            let pending = operation.control_request.map(
-                |request| view! { <span class="dim">{(text.control_pending)(request)}</span> },
-            );
+            let pending = operation.control_request.map(|request| {
+                let pending = (text.control_pending)(row.action, request);
+                view! { <span class="dim">{pending}</span> }
+            });
             view! {
                 <header class="row">
                     <h2 class="page-title">
@@ -72,12 +70,10 @@ const fn allowed_requests(
     }
 }
 
-fn control_button(
-    id: OperationId,
-    request: ControlRequest,
-    state: OperationState,
-) -> impl IntoView {
-    let is_paused = state == OperationState::Paused;
+fn control_button(row: &OperationRow, request: ControlRequest) -> impl IntoView + use<> {
+    let is_paused = row.state == OperationState::Paused;
+    let target = routes::control_operation(&row.id, request).to_string();
+    let label = (messages().operation.control_label)(row.action, request, is_paused);
     let (class, icon, key) = match request {
         ControlRequest::Pause => ("btn", IconName::Pause, Some("p")),
         ControlRequest::Continue => {
@@ -86,10 +82,10 @@ fn control_button(
         ControlRequest::Abort => ("btn danger", IconName::Stop, None),
     };
     view! {
-        <form method="post" action=routes::control_operation(&id, request).to_string()>
+        <form method="post" action=target>
             <button class=class data-key=key>
                 <Icon name=icon />
-                {(messages().operation.control_label)(request, is_paused)}
+                {label}
             </button>
         </form>
     }

@@ -8,6 +8,7 @@ use leptos::{
 use menagerie_model::{
     Timestamp,
     operations::{Check, StepRecord, StepState},
+    plan::Step,
 };
 use menagerie_view::operations::OperationPage;
 
@@ -52,9 +53,11 @@ fn row(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoView + 
         StepState::Failed => Some("down"),
         StepState::Waiting | StepState::Skipped => None,
     };
-    let detail = match record.state {
-        StepState::Waiting => EitherOf3::A((messages().plan.step_note)(&record.step)),
-        StepState::Done if record.checks.iter().all(|check| check.met) => {
+    let is_data = matches!(record.step, Step::Data(_));
+    let detail = match (record.state, record.current_count()) {
+        (_, Some(count)) => EitherOf3::A((messages().operation.count)(count)),
+        (state, None) if is_data || state == StepState::Waiting => EitherOf3::A(step_note(record)),
+        (StepState::Done, None) if record.checks.iter().all(|check| check.met) => {
             EitherOf3::B(collapsed_evidence(record))
         }
         _ => EitherOf3::C(evidence(record)),
@@ -74,6 +77,14 @@ fn row(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoView + 
     }
 }
 
+/// Says what a step will do, or is doing.
+fn step_note(record: &StepRecord) -> String {
+    match record.state {
+        StepState::Waiting | StepState::Running => (messages().plan.step_note)(&record.step),
+        StepState::Done | StepState::Failed | StepState::Skipped => String::new(),
+    }
+}
+
 fn state_icon(state: StepState) -> impl IntoView {
     match state {
         StepState::Done => EitherOf4::A(view! { <Icon name=IconName::Check /> }),
@@ -89,6 +100,10 @@ fn duration(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoVi
         (StepState::Skipped, _, _) => EitherOf3::A(messages().operation.skipped.to_owned()),
         (_, Some(from), Some(to)) => {
             EitherOf3::A((text.duration)((to.ms() - from.ms()).max(0) as u64))
+        }
+        // It has no estimate, and its time stands still during a pause.
+        (StepState::Waiting, ..) if matches!(record.step, Step::Data(_)) => {
+            EitherOf3::A(String::new())
         }
         (_, Some(from), None) => EitherOf3::B(view! { <Elapsed from now /> }),
         _ => EitherOf3::C((text.about)(u64::from(estimate_s) * 1000)),
