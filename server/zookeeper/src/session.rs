@@ -15,7 +15,7 @@ use menagerie_model::{
 };
 
 use secrecy::{ExposeSecret, SecretString};
-use tokio::time::timeout;
+use tokio::{sync::Semaphore, time::timeout};
 use zookeeper_client::{Client, Connector, Error, SaslOptions};
 
 pub use self::pool::Sessions;
@@ -31,6 +31,9 @@ const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(6);
 /// transaction on a slow disk, which takes seconds: the connection counts as lost after 40% of this
 /// time without a response.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
+/// The rounds of reads that all walks of a session have in flight together. Replies come in order,
+/// so every other request waits behind them.
+const MAX_WALK_ROUNDS: usize = 4;
 
 /// A member that a session can connect to.
 #[derive(Clone, Debug)]
@@ -141,6 +144,7 @@ pub struct Session {
     pub user_names: Arc<[String]>,
     pub identity: Arc<Identity>,
     pub request_limit: Arc<RequestLimit>,
+    pub(super) walk_rounds: Arc<Semaphore>,
     /// Shared by all clones, so that running work keeps its connection when the pool lets go of the
     /// session.
     _resources: Arc<dyn Any + Send + Sync>,
@@ -160,6 +164,15 @@ impl Session {
     pub fn confined_to(&self, chroot: &ZnodePath) -> Option<Self> {
         let Ok(client) = self.root_client.clone().chroot(chroot.as_str()) else { return None };
         Some(Self { client, chroot: Some(chroot.clone()), ..self.clone() })
+    }
+
+    pub const fn supports_multi_read(&self) -> bool {
+        self.supports_multi_read
+    }
+
+    /// Batches reads from now on. A server before 3.6 would close the session for that.
+    pub const fn enable_multi_read(&mut self) {
+        self.supports_multi_read = true;
     }
 
     pub const fn has_chroot(&self) -> bool {
@@ -243,6 +256,7 @@ async fn connect(
                     user_names,
                     identity,
                     request_limit: Arc::default(),
+                    walk_rounds: Arc::new(Semaphore::new(MAX_WALK_ROUNDS)),
                     _resources: resources.into(),
                 };
                 let Some(tenant) = tenant else { return Ok(session) };

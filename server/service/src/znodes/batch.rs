@@ -1,7 +1,7 @@
 //! Reads znodes for export, one batch at a time. Skips those that can't be restored: ephemeral
 //! znodes and ZooKeeper's own.
 
-use std::borrow::Cow;
+use std::{borrow::Cow, time::Duration};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::{
@@ -15,6 +15,7 @@ use menagerie_zookeeper::{
     znodes::{Counter, ReadError, Step, Walk, WalkEntry},
 };
 use serde::{Deserialize, Serialize};
+use tokio::time::Instant;
 
 use super::{ZnodeAccessError, acl_bytes, change::is_forbidden, join_within_bytes, mask_digests};
 
@@ -22,6 +23,8 @@ use super::{ZnodeAccessError, acl_bytes, change::is_forbidden, join_within_bytes
 const MAX_BATCH_ZNODES: usize = 500;
 const MAX_BATCH_BYTES: usize = 1 << 20;
 const MAX_ACL_BYTES: usize = 4 << 20;
+/// Ends a batch early, because each level of a deep tree takes two round trips.
+const MAX_BATCH_TIME: Duration = Duration::from_secs(5);
 
 /// An exported znode.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -199,6 +202,7 @@ pub(super) async fn read_batch(
     let mut znodes = Vec::new();
     let mut bytes = 0;
     let mut batch = Batch::default();
+    let deadline = Instant::now() + MAX_BATCH_TIME;
     batch.denied.extend(walk.denied_ancestor.take());
     while let Some(step) = walk.next(session).await? {
         match step {
@@ -216,11 +220,16 @@ pub(super) async fn read_batch(
             Step::Found(znode) => {
                 let path = znode.path.clone();
                 bytes += path.as_str().len() + znode.bytes().len();
-                // Prefer to end a batch at a leaf: by then the children of all its ancestors have
-                // been listed.
-                let slack = if znode.stat.num_children > 0 { 8 } else { 1 };
+                let has_children = znode.stat.num_children > 0;
                 znodes.push(znode);
-                if znodes.len() >= slack * MAX_BATCH_ZNODES || bytes >= slack * MAX_BATCH_BYTES {
+                if znodes.len() >= MAX_BATCH_ZNODES
+                    || bytes >= MAX_BATCH_BYTES
+                    || Instant::now() >= deadline
+                {
+                    if has_children {
+                        // Its counter must be read after its children were listed.
+                        walk.read_ahead(session).await?;
+                    }
                     batch.next = Some(path);
                     break;
                 }

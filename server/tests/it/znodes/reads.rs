@@ -352,3 +352,37 @@ async fn resumed_walk_reports_unreadable_ancestor() {
     assert_eq!(walk.denied_ancestor, Some(path("/resumed/a")));
     assert_eq!(walk.next(&session).await.unwrap().unwrap().path(), &path("/resumed/d"));
 }
+
+#[tokio::test]
+async fn walk_resumes_below_more_ancestors_than_one_request_lists() {
+    let members = Members::shared().await;
+    let options = CreateMode::Persistent.with_acls(Acls::anyone_all());
+    let level = |depth: usize| format!("/comb{}", "/m".repeat(depth));
+    let client = writer(members).await;
+    let mut writes = client.new_multi_writer();
+    for depth in 0..300 {
+        for name in ["", "/a", "/z"] {
+            writes.add_create(&format!("{}{name}", level(depth)), b"", &options).unwrap();
+        }
+    }
+    writes.commit().await.unwrap();
+    let session = reader(&ZnodeCaches::default(), members).await;
+    session.sync().await.unwrap();
+
+    let last = path(&format!("{}/a", level(299)));
+    let mut walk = Walk::after(&session, &path("/comb"), &last).await.unwrap();
+    for depth in (0..300).rev() {
+        let step = walk.next(&session).await.unwrap().unwrap();
+        assert_eq!(step.path().as_str(), format!("{}/z", level(depth)));
+    }
+    assert!(walk.next(&session).await.unwrap().is_none());
+
+    // The ensemble is shared.
+    let mut deletes = client.new_multi_writer();
+    for depth in (0..300).rev() {
+        for name in ["/a", "/z", ""] {
+            deletes.add_delete(&format!("{}{name}", level(depth)), None).unwrap();
+        }
+    }
+    deletes.commit().await.unwrap();
+}

@@ -18,8 +18,14 @@ use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
 use self::frontier::{Frontier, Request, Round};
-use super::{ReadError, multi_read::Reply};
-use crate::{name_list::NameRange, session::Session};
+use super::{
+    ReadError,
+    multi_read::{Read, ReadOutcome, Reply},
+};
+use crate::{
+    name_list::{NameList, NameRange},
+    session::Session,
+};
 
 /// The number of rounds in flight, and of requests per round. A busy ensemble gets one round of one
 /// request.
@@ -34,6 +40,9 @@ const INITIAL_BATCH_SIZE: usize = 8;
 const MAX_BATCH_SIZE: usize = 200;
 /// The target amount of data per reply. The relay omits data beyond twice this size.
 const TARGET_REPLY_BYTES: usize = 512 << 10;
+/// The number of names that a resumed walk asks for in one request. An ancestor with more is listed
+/// by itself.
+const MAX_ANCESTOR_NAMES: usize = 5_000;
 
 /// A znode that a walk has read.
 #[derive(Clone, Debug)]
@@ -113,31 +122,35 @@ impl Walk {
         root: &ZnodePath,
         last: &ZnodePath,
     ) -> Result<Self, ReadError> {
+        let mut ancestry = last.ancestry();
+        ancestry.retain(|path| root.contains(path));
+        let stats = session.stats_in_bulk(&ancestry).await?;
+        let child_counts: Vec<usize> = stats
+            .into_iter()
+            .map(|stat| stat.ok().map_or(0, |stat| stat.num_children.unsigned_abs() as usize))
+            .collect();
         let mut frontier = Frontier::default();
         let mut denied_ancestor = None;
-        let ancestry = last.ancestry();
-        for (path, next) in ancestry
-            .iter()
-            .zip(ancestry.iter().skip(1).map(Some).chain([None]))
-            .filter(|(path, _)| root.contains(path))
-        {
-            match session
-                .names(
-                    path,
-                    next.map_or_else(NameRange::default, |next| NameRange::after(next.name())),
-                )
-                .await
-            {
-                Ok(names) => {
+        let mut listed = vec::IntoIter::<Reply>::default();
+        for (level, path) in ancestry.iter().enumerate() {
+            if listed.len() == 0 {
+                let end = level + count_listed_together(&child_counts[level..]);
+                listed = list_together(session, &ancestry[level..end]).await?.into_iter();
+            }
+            let visited = ancestry.get(level + 1).map_or("", ZnodePath::name);
+            let reply = match listed.next() {
+                Some(reply @ Reply::Complete(_)) => keep_names_after(reply, visited),
+                _ => session.read_names(path, NameRange::after(visited)).await?,
+            };
+            match reply {
+                Reply::Complete(ReadOutcome::Children(names)) => {
                     frontier.push_front(path.clone(), names);
                     frontier.drop_distant_names();
                 }
-                Err(ReadError::NoAuth) if denied_ancestor.is_none() => {
-                    denied_ancestor = Some(path.clone())
+                Reply::Complete(ReadOutcome::Denied) => {
+                    denied_ancestor.get_or_insert_with(|| path.clone());
                 }
-                Err(ReadError::NoAuth) => {}
-                Err(ReadError::NoNode) => break,
-                Err(error) => return Err(error),
+                _ => break,
             }
         }
         Ok(Self { denied_ancestor, ..Self::from_frontier(frontier) })
@@ -172,6 +185,13 @@ impl Walk {
 
     /// Returns the next step, or `None` at the end.
     pub async fn next(&mut self, session: &Session) -> Result<Option<Step>, ReadError> {
+        self.read_ahead(session).await?;
+        Ok(self.ready.next())
+    }
+
+    /// Waits until the next step is known. By then, the children of every znode that the walk has
+    /// returned have been listed.
+    pub async fn read_ahead(&mut self, session: &Session) -> Result<(), ReadError> {
         while self.ready.len() == 0
             && self.rounds.as_ref().is_none_or(|rounds| !rounds.frontier.is_empty())
         {
@@ -180,8 +200,35 @@ impl Walk {
             self.was_throttled |= rounds.next_check.is_none();
             self.rounds = Some(rounds);
         }
-        Ok(self.ready.next())
+        Ok(())
     }
+}
+
+/// Returns how many of the first parents one request lists, given their numbers of children. That
+/// is at least one.
+fn count_listed_together(child_counts: &[usize]) -> usize {
+    let mut names = 0;
+    let fitting = child_counts.iter().take(MAX_BATCH_SIZE).take_while(|children| {
+        names += **children;
+        names <= MAX_ANCESTOR_NAMES
+    });
+    fitting.count().max(1)
+}
+
+/// Lists the children of several parents. Returns nothing for a single one, whose list may be too
+/// long to hold.
+async fn list_together(session: &Session, parents: &[ZnodePath]) -> Result<Vec<Reply>, ReadError> {
+    if parents.len() == 1 {
+        return Ok(Vec::new());
+    }
+    let reads: Vec<Read> = parents.iter().cloned().map(Read::Children).collect();
+    session.read_many(&reads, MAX_BATCH_SIZE).await
+}
+
+fn keep_names_after(reply: Reply, visited: &str) -> Reply {
+    let Reply::Complete(ReadOutcome::Children(names)) = &reply else { return reply };
+    let rest: NameList = names.iter().filter(|name| *name > visited).collect();
+    Reply::Complete(ReadOutcome::Children(rest))
 }
 
 impl Rounds {
@@ -217,6 +264,8 @@ impl Rounds {
                 return;
             }
             let read = async move {
+                let turn = session.walk_rounds.acquire().await;
+                let _turn = turn.map_err(|_| ReadError::NoResponse(None))?;
                 let replies = match &round.request {
                     Request::Names(parent, range) => {
                         vec![session.read_names(parent, range.clone()).await?]
@@ -239,5 +288,17 @@ impl Rounds {
         if znodes > 0 {
             self.batch_size = (TARGET_REPLY_BYTES * znodes / bytes).clamp(MIN_BATCH_SIZE, max_size);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn narrow_ancestors_share_a_request_and_wide_ones_do_not() {
+        assert_eq!(count_listed_together(&[2; 2_000]), MAX_BATCH_SIZE);
+        assert_eq!(count_listed_together(&[3, 3, 1_000_000, 3]), 2);
+        assert_eq!(count_listed_together(&[1_000_000, 3]), 1);
     }
 }
