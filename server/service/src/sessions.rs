@@ -273,7 +273,7 @@ impl SessionService {
             SessionParams { hosts, logins, tenant: None }
         };
         let uid = self.state.observed(name).map(|observed| observed.uid.clone());
-        let session = sessions
+        let mut session = sessions
             .get(name, credential_ids, open)
             .await
             .map_err(|error| error.with_tls_error(tls_policy.error()))?;
@@ -282,6 +282,10 @@ impl SessionService {
             EnsembleKind::Kubernetes | EnsembleKind::Tenant => {}
         }
         let host = tenant.as_ref().map_or(name, |tenant| &tenant.host);
+        // The session may have been opened before the first poll told the server's version.
+        if !session.supports_multi_read() && self.is_known_to_multi_read(host, &session.pod) {
+            session.enable_multi_read();
+        }
         self.own_sessions.pooled.get_with((host.clone(), session.id()), async {}).await;
         Ok(session)
     }

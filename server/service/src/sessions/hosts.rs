@@ -10,7 +10,23 @@ use menagerie_zookeeper::session::{Host, Hosts, SaslLogin};
 use super::{BACKUP_ROLES, SessionService, addresses, global_rights, tls::TlsPolicy};
 use crate::boxed;
 
+fn supports_multi_read(member: &Member) -> bool {
+    let version = member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version));
+    version.is_some_and(|number| number >= (3, 6, 0))
+}
+
 impl SessionService {
+    /// Returns whether the polls show that the server of a session takes multi-reads. An address of
+    /// a connect string may lead to any member.
+    pub(super) fn is_known_to_multi_read(&self, name: &EnsembleName, pod: &str) -> bool {
+        let Some(row) = self.state.statuses.find(name) else { return false };
+        let members = &row.status.members;
+        match members.iter().find(|member| member.pod == pod) {
+            Some(member) => supports_multi_read(member),
+            None => !members.is_empty() && members.iter().all(supports_multi_read),
+        }
+    }
+
     /// Like [`Self::hosts_of`], but never with the plaintext port of a member that has TLS.
     #[boxed]
     pub async fn hosts_for_passwords(&self, name: &EnsembleName) -> Hosts {
@@ -123,14 +139,13 @@ impl SessionService {
             }
         };
         let version = member.current_srvr().and_then(|srvr| parse_version(&srvr.value.version));
-        let supports_multi_read = version.is_some_and(|number| number >= (3, 6, 0));
         let lacks_create2 = version.is_some_and(|number| number < (3, 5, 0));
         Some((
             Host {
                 pod: member.pod.clone(),
                 address: endpoint.address,
                 uses_tls,
-                supports_multi_read,
+                supports_multi_read: supports_multi_read(member),
                 lacks_create2,
                 sasl: None,
             },
