@@ -28,6 +28,8 @@ mod xml;
 
 use menagerie_model::znodes::DataFormat;
 
+pub use self::url::percent_decode;
+
 /// Decodes a znode, given its path and data.
 type Decoder = fn(&str, &[u8]) -> Option<String>;
 

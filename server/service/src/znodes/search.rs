@@ -1,26 +1,32 @@
-//! Searches names and data below a znode.
+//! Searches paths and data below a znode.
 //!
-//! Each request ends after a second or a full page of hits and returns a cursor, so no search keeps
-//! running after the user has left.
+//! Each request ends after a few seconds or a full page of hits and returns a cursor, so no search
+//! keeps running after the user has left.
 
 use std::time::Duration;
 
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, Verb};
+use menagerie_model::{EnsembleName, Verb, znodes::ZnodePath};
 use menagerie_view::znodes::search::{FindPage, FindQuery, Hit};
 use menagerie_zookeeper::{
+    decode::percent_decode,
     session::Session,
     znodes::{Step, Walk, WalkEntry},
 };
 use regex::bytes::{Regex, RegexBuilder};
-use tokio::time::Instant;
+use tokio::{task::yield_now, time::Instant};
 
-use super::{ZnodeAccessError, ZnodeService, parse_cursor, parse_path};
+use super::{ZnodeAccessError, ZnodeService, compression, parse_cursor, parse_path};
 use crate::boxed;
 
-const PAGE_TIME_LIMIT: Duration = Duration::from_secs(1);
+const MIN_PAGE_TIME: Duration = Duration::from_secs(1);
+const MAX_PAGE_TIME: Duration = Duration::from_secs(5);
+/// Each page lists its ancestors again, and drops what was read ahead. To outweigh that, it reads
+/// this many znodes, and for this multiple of the time that resuming took.
+const MIN_ZNODES_PER_PAGE: u64 = 2_000;
+const RESUME_TIME_FACTOR: u32 = 4;
 const MAX_HITS_PER_PAGE: usize = 100;
-/// The number of bytes searched at the start of each znode's data.
+/// The number of bytes searched at the start of each znode's data, once it is decompressed.
 const MAX_SEARCHED_BYTES: usize = 64 * 1024;
 /// The length to which the search text is truncated.
 const MAX_QUERY_CHARS: usize = 500;
@@ -74,12 +80,13 @@ impl ZnodeService {
                 next: None,
                 read_at: self.clock.now(),
             };
-            let Some(pattern) = search_pattern(&query.text) else { return Ok(page) };
+            let Some(matcher) = Matcher::new(&query.text) else { return Ok(page) };
+            let started_at = Instant::now();
             let walk = Walk::resume(&session, &path, after.as_ref()).await?;
             // The previous page may have ended at a denied znode, which it has already counted.
             page.denied +=
                 u64::from(walk.denied_ancestor.is_some() && walk.denied_ancestor != after);
-            search_page(&session, walk, &pattern, page).await
+            search_page(&session, walk, started_at.elapsed(), &matcher, page).await
         };
         read.await.map_err(|error: ZnodeAccessError| error.into_error(name, &path))
     }
@@ -88,10 +95,11 @@ impl ZnodeService {
 async fn search_page(
     session: &Session,
     mut walk: Walk,
-    pattern: &Regex,
+    resume_time: Duration,
+    matcher: &Matcher,
     mut page: FindPage,
 ) -> Result<FindPage, ZnodeAccessError> {
-    let deadline = Instant::now() + PAGE_TIME_LIMIT;
+    let started_at = Instant::now();
     while let Some(step) = walk.next(session).await? {
         let path = match step {
             Step::Denied(path) => {
@@ -100,17 +108,27 @@ async fn search_page(
             }
             Step::Found(znode) => {
                 page.read += 1;
-                page.hits.extend(match_znode(&znode, pattern));
+                page.hits.extend(matcher.find_in(&znode));
+                if compression::detect(znode.bytes()).is_some() {
+                    yield_now().await;
+                }
                 znode.path
             }
         };
-        if page.hits.len() >= MAX_HITS_PER_PAGE || Instant::now() >= deadline {
+        if page.hits.len() >= MAX_HITS_PER_PAGE
+            || is_time_up(started_at.elapsed(), resume_time, page.read)
+        {
             page.next = Some(path);
             break;
         }
     }
     page.throttled = walk.was_throttled;
     Ok(page)
+}
+
+fn is_time_up(elapsed: Duration, resume_time: Duration, znodes: u64) -> bool {
+    let min_time = MIN_PAGE_TIME.max(resume_time * RESUME_TIME_FACTOR);
+    elapsed >= MAX_PAGE_TIME || (elapsed >= min_time && znodes >= MIN_ZNODES_PER_PAGE)
 }
 
 /// Builds a literal, case-insensitive pattern for names and data. Returns `None` if the text is
@@ -124,20 +142,61 @@ pub(crate) fn search_pattern(text: &str) -> Option<Regex> {
     }
 }
 
-fn match_znode(znode: &WalkEntry, pattern: &Regex) -> Option<Hit> {
-    let excerpt = if pattern.is_match(znode.path.name().as_bytes()) {
-        None
-    } else {
-        Some(excerpt(znode.bytes(), pattern)?)
-    };
-    Some(Hit {
-        path: znode.path.clone(),
-        excerpt,
-        bytes: znode.bytes().len() as u64,
-        version: znode.stat.version,
-        ephemeral: znode.stat.is_ephemeral(),
-        changed_at: znode.stat.mtime,
-    })
+/// The patterns of one search.
+struct Matcher {
+    text: Regex,
+    /// The text without slashes at its end.
+    path: Regex,
+    /// The number of slashes in `path`.
+    slashes: usize,
+}
+
+impl Matcher {
+    /// Returns `None` if the text is blank.
+    fn new(query: &str) -> Option<Self> {
+        let text = search_pattern(query)?;
+        let path = search_pattern(query.trim().trim_end_matches('/'));
+        let path = path.unwrap_or_else(|| text.clone());
+        let slashes = path.as_str().matches('/').count();
+        Some(Self { text, path, slashes })
+    }
+
+    fn find_in(&self, znode: &WalkEntry) -> Option<Hit> {
+        let excerpt = if self.matches_path(&znode.path) {
+            None
+        } else {
+            Some(self.find_in_data(znode.bytes())?)
+        };
+        Some(Hit {
+            path: znode.path.clone(),
+            excerpt,
+            bytes: znode.bytes().len() as u64,
+            version: znode.stat.version,
+            ephemeral: znode.stat.is_ephemeral(),
+            changed_at: znode.stat.mtime,
+        })
+    }
+
+    /// Returns whether a match ends in the znode's own name, so that the descendants of a hit are
+    /// no hits.
+    fn matches_path(&self, path: &ZnodePath) -> bool {
+        let whole = path.as_str();
+        let start = whole.rmatch_indices('/').nth(self.slashes).map_or(0, |(index, _)| index + 1);
+        self.path.is_match(&whole.as_bytes()[start..]) || self.matches_decoded(path.name())
+    }
+
+    /// Decodes the name up to twice, because the parameters of an encoded URL are encoded too.
+    fn matches_decoded(&self, name: &str) -> bool {
+        let decode = |text: &str| if text.contains('%') { percent_decode(text) } else { None };
+        let Some(once) = decode(name) else { return false };
+        self.text.is_match(once.as_bytes())
+            || decode(&once).is_some_and(|twice| self.text.is_match(twice.as_bytes()))
+    }
+
+    fn find_in_data(&self, data: &[u8]) -> Option<[String; 3]> {
+        let decompressed = compression::decompress_start(data, MAX_SEARCHED_BYTES as u64);
+        excerpt(decompressed.as_deref().unwrap_or(data), &self.text)
+    }
 }
 
 /// Returns the first match in the data, with the text before and after it.
@@ -162,10 +221,14 @@ fn to_printable(bytes: &[u8]) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::io::Write;
+
+    use flate2::{Compression, write::GzEncoder};
+
     use super::*;
 
     fn search(text: &str, data: &[u8]) -> Option<[String; 3]> {
-        excerpt(data, &search_pattern(text).unwrap())
+        Matcher::new(text).unwrap().find_in_data(data)
     }
 
     #[test]
@@ -188,5 +251,45 @@ mod tests {
             (CONTEXT_CHARS, "needle", CONTEXT_CHARS)
         );
         assert!(!after.contains('\n'));
+    }
+
+    #[test]
+    fn match_must_end_in_the_name() {
+        let provider = "/providers/dubbo%3A%2F%2F10.0.0.7%3A20880%3Fmethods%3Dfind%252Csave";
+        for (text, path, expected) in [
+            ("conf", "/app/config", true),
+            ("app", "/app/config", false),
+            ("app/config", "/prod/App/config", true),
+            ("app/config/", "/app/config", true),
+            ("/app/config", "/app/config", true),
+            ("app/config", "/app/config/db", false),
+            ("a/a", "/a/a/a", true),
+            ("dubbo://10.0.0.7:20880", provider, true),
+            ("find,save", provider, true),
+            ("7%3A20880", provider, true),
+            ("10.0.0.8:20880", provider, false),
+        ] {
+            let matcher = Matcher::new(text).unwrap();
+            let is_hit = matcher.matches_path(&ZnodePath::parse(path).unwrap());
+            assert_eq!(is_hit, expected, "{text} in {path}");
+        }
+    }
+
+    #[test]
+    fn start_of_compressed_data_is_searched() {
+        let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
+        gzip.write_all(format!("early{}late", " ".repeat(MAX_SEARCHED_BYTES)).as_bytes()).unwrap();
+        let data = gzip.finish().unwrap();
+        assert_eq!(search("early", &data).unwrap()[1], "early");
+        assert_eq!(search("late", &data), None);
+    }
+
+    #[test]
+    fn page_outweighs_the_cost_of_resuming() {
+        let seconds = Duration::from_secs;
+        assert!(is_time_up(seconds(1), seconds(0), 50_000));
+        assert!(!is_time_up(seconds(2), seconds(0), 10));
+        assert!(!is_time_up(seconds(2), seconds(1), 50_000));
+        assert!(is_time_up(MAX_PAGE_TIME, seconds(10), 1));
     }
 }

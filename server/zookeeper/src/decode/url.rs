@@ -47,7 +47,7 @@ fn render(encoded: &str) -> Option<String> {
 }
 
 /// Resolves percent escapes. Returns `None` for an invalid escape or invalid UTF-8.
-fn percent_decode(encoded: &str) -> Option<String> {
+pub fn percent_decode(encoded: &str) -> Option<String> {
     let mut bytes = Vec::with_capacity(encoded.len());
     let mut parts = encoded.split('%');
     bytes.extend(parts.next()?.bytes());
