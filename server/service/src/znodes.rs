@@ -48,7 +48,7 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Verb,
     error::AppError,
-    znodes::{Acl, PathError, Stat, ZnodePath, change::MAX_DATA_BYTES},
+    znodes::{Acl, Stat, ZnodePath, change::MAX_DATA_BYTES},
 };
 use menagerie_state::FleetState;
 use menagerie_store::Store;
@@ -87,9 +87,6 @@ const DATABASE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Reads of single znodes in flight. Each reply may have a megabyte, and is held whole before its
 /// size is known.
 const MAX_CONCURRENT_READS: usize = 32;
-/// The limit on a cursor's length times its depth, because a resumed walk holds the path of each
-/// ancestor.
-const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
 /// Reads and changes znodes.
 #[derive(Clone, TypedBuilder)]
@@ -314,9 +311,7 @@ pub(crate) fn parse_path(path: &str) -> Result<ZnodePath> {
 /// Parses the path at which a walk resumes. The walk produced it, so it may be deeper or longer
 /// than a path that users can open.
 fn parse_cursor(path: &str) -> Result<ZnodePath> {
-    let is_too_long = path.len().saturating_mul(path.matches('/').count()) > MAX_ANCESTRY_BYTES;
-    let parsed = if is_too_long { Err(PathError::TooLong) } else { ZnodePath::parse(path) };
-    parsed.map_err(|error| {
+    ZnodePath::parse_exported(path).map_err(|error| {
         Error::new(
             AppError::BadPath { path: path.chars().take(1024).collect(), error },
             "could not read the path to continue after",

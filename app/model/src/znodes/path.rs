@@ -8,6 +8,9 @@ use serde::{Deserialize, Serialize};
 /// Limits of a path in a request. Reading a znode costs its length times its depth.
 pub const MAX_PATH_BYTES: usize = 32_000;
 pub const MAX_PATH_DEPTH: usize = 256;
+/// The limit on the length times the depth of a path from a tree. Whoever continues there holds the
+/// path of each ancestor.
+const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
 /// An absolute path that ZooKeeper accepts.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -27,6 +30,8 @@ pub enum PathError {
     Character(char),
     /// Exceeds [`MAX_PATH_BYTES`] or [`MAX_PATH_DEPTH`].
     TooLong,
+    /// Exceeds the limit of [`ZnodePath::parse_exported`].
+    TooLongForItsDepth,
 }
 
 impl fmt::Display for PathError {
@@ -45,6 +50,15 @@ impl ZnodePath {
     pub fn parse_input(text: &str) -> Result<Self, PathError> {
         if text.len() > MAX_PATH_BYTES || text.matches('/').count() > MAX_PATH_DEPTH {
             return Err(PathError::TooLong);
+        }
+        Self::parse_exported(text)
+    }
+
+    /// Parses a path that a walk has found: one in an imported file, or a cursor. It may be deeper
+    /// or longer than those that users can open.
+    pub fn parse_exported(text: &str) -> Result<Self, PathError> {
+        if text.len().saturating_mul(text.matches('/').count()) > MAX_ANCESTRY_BYTES {
+            return Err(PathError::TooLongForItsDepth);
         }
         match text.chars().find(|c| matches!(c, '\u{e000}'..='\u{efff}' | '\u{10000}'..)) {
             Some(refused) => Err(PathError::Character(refused)),
@@ -235,6 +249,16 @@ mod tests {
             Err(PathError::TooLong)
         );
         assert_eq!(ZnodePath::parse_input("/\u{1f600}"), Err(PathError::Character('\u{1f600}')));
+    }
+
+    #[test]
+    fn exported_path_is_limited_by_length_times_depth() {
+        assert!(ZnodePath::parse_exported(&"/a".repeat(2_000)).is_ok());
+        assert!(ZnodePath::parse_exported(&format!("/{}", "a".repeat(MAX_PATH_BYTES))).is_ok());
+        assert_eq!(
+            ZnodePath::parse_exported(&"/a".repeat(3_000)),
+            Err(PathError::TooLongForItsDepth)
+        );
     }
 
     #[test]

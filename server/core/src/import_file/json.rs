@@ -112,7 +112,7 @@ fn read_line(line: &Line, max_bytes: usize) -> Result<Value> {
 /// Checks an object of Menagerie's own format, and returns its path.
 pub fn validate(znode: &Value) -> Result<ZnodePath> {
     let path = znode["path"].as_str().ok_or_else(|| invalid_value("path"))?;
-    let path = ZnodePath::parse_input(path).map_err(ZnodeInputError::Path)?;
+    let path = ZnodePath::parse_exported(path).map_err(ZnodeInputError::Path)?;
     for (key, value) in znode.as_object().into_iter().flatten() {
         let is_valid = match (key.as_str(), value) {
             ("path", _)
@@ -286,4 +286,14 @@ fn acl(
 
 fn invalid_value(key: &str) -> ZnodeInputError {
     ZnodeInputError::File(ImportFileError::WrongValue { key: shorten(key) })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn path_may_be_deeper_than_in_a_request() {
+        assert!(validate(&json!({ "path": "/d".repeat(2_000) })).is_ok());
+    }
 }

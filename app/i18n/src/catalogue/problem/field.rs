@@ -32,6 +32,10 @@ pub fn path_error(error: PathError) -> String {
             "It may have at most {MAX_PATH_DEPTH} levels and {MAX_PATH_BYTES} bytes.",
             "最多 {MAX_PATH_DEPTH} 层、{MAX_PATH_BYTES} 字节。"
         ),
+        PathError::TooLongForItsDepth => message!(
+            "Its length times its number of levels may be at most 16 MiB.",
+            "其长度与层数的乘积最多为 16 MiB。"
+        ),
         PathError::Character(c) => message!(
             "ZooKeeper refuses the character U+{:04X}.",
             "ZooKeeper 不接受字符 U+{:04X}。",
