@@ -18,8 +18,8 @@ use super::{
 };
 
 /// The longest response, `mntr`, has about 20 KiB, and 500 bytes more for each top-level znode that
-/// clients have used.
-const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
+/// clients have used. Beyond this limit, those are left out.
+pub const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
 /// The limit for `cons` and `dump`, which take about 200 bytes per client, and more for each of its
 /// znodes.
 const MAX_LIST_BYTES: usize = 16 * 1024 * 1024;
@@ -55,7 +55,7 @@ pub async fn srvr(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     time_limit: Duration,
 ) -> Result<ProbeOutcome, CommandError> {
-    let text = request(stream, "srvr", time_limit, srvr::is_complete, None).await?;
+    let text = request(stream, "srvr", time_limit, srvr::is_complete, None, |_| {}).await?;
     match srvr::parse(&text) {
         Ok(srvr::Reply::Serving(mode, srvr)) => Ok(ProbeOutcome::Serving { mode, srvr }),
         Ok(srvr::Reply::NotServing) => Ok(ProbeOutcome::NotServing),
@@ -69,11 +69,29 @@ pub async fn mntr(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     time_limit: Duration,
 ) -> Result<Option<Mntr>, CommandError> {
+    let mut lacks_paths = false;
+    let shorten = |response: &mut Vec<u8>| {
+        lacks_paths |= response.len() > MAX_RESPONSE_BYTES;
+        if lacks_paths {
+            // The buffer keeps its capacity, so that the chunks stay large.
+            let kept = mntr::without_path_lines(response);
+            response.clear();
+            response.extend(kept);
+        }
+    };
     // A normal response has no final key to wait for, so it ends when the stream goes idle.
     let text =
-        request(stream, "mntr", time_limit, refusal::is_complete, Some(IDLE_TIMEOUT)).await?;
+        request(stream, "mntr", time_limit, refusal::is_complete, Some(IDLE_TIMEOUT), shorten)
+            .await?;
     match mntr::parse(&text) {
-        Ok(mntr::Reply::Mntr(mntr)) => Ok(Some(*mntr)),
+        Ok(mntr::Reply::Mntr(mut mntr)) => {
+            if lacks_paths {
+                // The writes are a sum over all paths.
+                mntr.load.activity = None;
+                mntr.paths = Vec::new();
+            }
+            Ok(Some(*mntr))
+        }
         Ok(mntr::Reply::NotServing) => Ok(None),
         Ok(mntr::Reply::NotWhitelisted) => Err(CommandError::NotWhitelisted),
         Err(error) => Err(CommandError::InvalidResponse(error.to_string())),
@@ -85,7 +103,8 @@ pub async fn conf(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     time_limit: Duration,
 ) -> Result<Option<RunningConfig>, CommandError> {
-    let text = request(stream, "conf", time_limit, conf::is_complete, Some(IDLE_TIMEOUT)).await?;
+    let text =
+        request(stream, "conf", time_limit, conf::is_complete, Some(IDLE_TIMEOUT), |_| {}).await?;
     match conf::parse(&text) {
         Ok(conf::Reply::Serving(conf)) => Ok(Some(conf)),
         Ok(conf::Reply::NotServing) => Ok(None),
@@ -184,13 +203,14 @@ impl CommandError {
 }
 
 /// Sends a word, and reads until `is_complete` returns true, the stream ends, or `idle_timeout`
-/// passes after a full line.
+/// passes after a full line. `shorten` may remove lines from what has arrived so far.
 async fn request(
     mut stream: impl AsyncRead + AsyncWrite + Unpin,
     word: &str,
     time_limit: Duration,
     is_complete: fn(&str) -> bool,
     idle_timeout: Option<Duration>,
+    mut shorten: impl FnMut(&mut Vec<u8>),
 ) -> Result<String, CommandError> {
     let deadline = Instant::now() + time_limit;
     let mut response = Vec::with_capacity(INITIAL_BUFFER_BYTES);
@@ -200,6 +220,7 @@ async fn request(
         loop {
             let idle_timeout = if response.ends_with(b"\n") { idle_timeout } else { None };
             let ended = read_chunk_or_end(&mut stream, &mut response, idle_timeout).await?;
+            shorten(&mut response);
             let text = str::from_utf8(&response).unwrap_or_default();
             if is_complete(text) || (ended && text.ends_with('\n')) {
                 return Ok(text.to_owned());
@@ -273,6 +294,19 @@ mod tests {
             tokio::time::sleep(Duration::from_secs(60)).await;
         });
         assert_eq!(mntr(stream, TIMEOUT).await.unwrap().unwrap().quorum_size, Some(3));
+    }
+
+    #[tokio::test]
+    async fn oversized_mntr_keeps_all_but_the_paths() {
+        let name = "n".repeat(1_000);
+        let paths = format!("zk_cnt_{name}_write_per_namespace\t1\n").repeat(1_500);
+        let text = format!(
+            "zk_watch_count\t7\nzk_connection_request_count\t1\n{paths}zk_quorum_size\t3\n"
+        );
+        let stream = tokio::io::join(text.as_bytes(), tokio::io::sink());
+        let figures = mntr(stream, Duration::from_secs(60)).await.unwrap().unwrap();
+        assert_eq!((figures.watches, figures.quorum_size), (Some(7), Some(3)));
+        assert!(figures.paths.is_empty() && figures.load.activity.is_none());
     }
 
     #[tokio::test]

@@ -41,6 +41,22 @@ pub fn parse(text: &str) -> Result<Reply, ParseMntrError> {
     Ok(Reply::Mntr(from_pairs(pairs).into()))
 }
 
+/// Returns the start of a response without the whole lines that count reads and writes by top-level
+/// znode. Those of `/zookeeper` stay, because they show that a quota was edited.
+pub fn without_path_lines(response: &[u8]) -> Vec<u8> {
+    let mut kept = Vec::new();
+    for line in response.split_inclusive(|byte| *byte == b'\n') {
+        let text = String::from_utf8_lossy(line);
+        let counts_path =
+            text.contains("_read_per_namespace") || text.contains("_write_per_namespace");
+        let is_own = text.contains("_zookeeper_write_") || text.contains(r#"{key="zookeeper"}"#);
+        if !counts_path || is_own || !text.ends_with('\n') {
+            kept.extend_from_slice(line);
+        }
+    }
+    kept
+}
+
 /// Builds the metrics from key-value pairs. The keys must not have the `zk_` prefix.
 pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
     let mut mntr = Mntr::default();

@@ -60,6 +60,8 @@ pub struct Report {
     /// The mode that the member reported.
     pub mode: Option<Mode>,
     pub has_conf: bool,
+    /// Whether `mntr` was so much work for the member that it should be sent less often.
+    pub was_mntr_costly: bool,
     /// Whether the ensemble was calm and the member reported no change.
     pub was_routine: bool,
     pub requests: u32,
@@ -84,14 +86,19 @@ impl Poll {
         let mut active =
             ActivePoll { poll: self, prober, budget, meter: &meter, request_timeout, is_routine };
         let mode = if active.poll.srvr { active.poll_srvr().await } else { None };
-        if active.poll.mntr {
-            Box::pin(active.poll_mntr()).await;
-        }
+        let was_mntr_costly = active.poll.mntr && Box::pin(active.poll_mntr()).await;
         let has_conf = active.poll.conf && Box::pin(active.poll_conf()).await;
         let ActivePoll { poll, is_routine, .. } = active;
         let traffic = meter.read();
         prober.state.costs.add(&poll.name, traffic, prober.clock.now());
-        Report { poll, mode, has_conf, was_routine: is_routine, requests: traffic.requests }
+        Report {
+            poll,
+            mode,
+            has_conf,
+            was_mntr_costly,
+            was_routine: is_routine,
+            requests: traffic.requests,
+        }
     }
 }
 

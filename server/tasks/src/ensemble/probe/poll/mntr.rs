@@ -11,10 +11,15 @@ use tokio::time::Instant;
 use super::ActivePoll;
 
 impl ActivePoll<'_> {
-    pub(super) async fn poll_mntr(&mut self) {
+    /// Returns whether the response was very large, or didn't come in time.
+    pub(super) async fn poll_mntr(&mut self) -> bool {
         let prober = self.prober;
         let started_at = Instant::now();
+        let bytes_before = self.meter.read().bytes;
         let mntr = self.query_mntr().await;
+        let is_large =
+            self.meter.read().bytes - bytes_before > four_letter::MAX_RESPONSE_BYTES as u64;
+        let is_late = mntr.is_none() && started_at.elapsed() >= self.request_timeout;
         prober.metrics.record_probe("mntr", mntr.is_some(), started_at.elapsed());
         let view = if self.should_query_view() { self.query_view().await } else { None };
         let poll = &self.poll;
@@ -29,6 +34,7 @@ impl ActivePoll<'_> {
             None if self.is_routine => {}
             None => self.update_status(),
         }
+        is_large || is_late
     }
 
     /// Queries the voting view. If a network policy drops packets, each attempt costs the full

@@ -20,6 +20,8 @@ use crate::ensemble::probe::{
 const POLL_LOST_AFTER: Duration = Duration::from_secs(60);
 /// How many times to request the configuration of a member that doesn't report it.
 const MAX_CONF_ATTEMPTS: u8 = 5;
+/// Each costly `mntr` in a row doubles its interval, up to this multiple.
+const MAX_MNTR_FACTOR: u32 = 16;
 
 /// The state that determines when a member is polled next.
 pub struct MemberSchedule {
@@ -29,6 +31,8 @@ pub struct MemberSchedule {
     mode: Option<Mode>,
     srvr_at: Instant,
     mntr_at: Instant,
+    /// The multiple of the configured interval after which `mntr` is due.
+    mntr_factor: u32,
     /// The extra delay for both commands, until something changes.
     slack: Slack,
     busy_since: Option<Instant>,
@@ -53,6 +57,7 @@ impl MemberSchedule {
             mode: None,
             srvr_at: now,
             mntr_at: now,
+            mntr_factor: 1,
             slack: Slack::default(),
             busy_since: None,
             needs_repoll: false,
@@ -146,7 +151,9 @@ impl MemberSchedule {
             self.slack = if allows_slack { slack } else { Slack::default() };
         }
         if poll.mntr {
-            self.mntr_at = now + mntr_after;
+            self.mntr_factor =
+                if report.was_mntr_costly { MAX_MNTR_FACTOR.min(2 * self.mntr_factor) } else { 1 };
+            self.mntr_at = now + mntr_after * self.mntr_factor;
         }
         if std::mem::take(&mut self.needs_repoll) {
             self.srvr_at = now;

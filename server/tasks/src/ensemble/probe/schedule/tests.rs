@@ -94,7 +94,14 @@ fn due_polls(
 }
 
 fn report(poll: Poll, mode: Option<Mode>) -> Report {
-    Report { has_conf: poll.conf, poll, mode, was_routine: false, requests: 3 }
+    Report {
+        has_conf: poll.conf,
+        poll,
+        mode,
+        was_mntr_costly: false,
+        was_routine: false,
+        requests: 3,
+    }
 }
 
 #[test]
@@ -121,6 +128,21 @@ fn mntr_follows_first_response_and_role_change() {
     assert!(third.srvr && !third.mntr);
     schedule.finish(report(third, Some(Mode::Leader)), INTERVAL, now + INTERVAL * 2);
     assert!(due_polls(&mut schedule, &orders, now + INTERVAL * 2).remove(0).is_leader);
+}
+
+#[test]
+fn costly_mntr_is_sent_less_often() {
+    for was_mntr_costly in [false, true] {
+        let mut schedule = new_schedule();
+        let now = Instant::now();
+        let orders = [ensemble("orders", &["a"])];
+        let first = due_polls(&mut schedule, &orders, now).remove(0);
+        schedule.finish(report(first, Some(Mode::Follower)), INTERVAL, now);
+        let second = due_polls(&mut schedule, &orders, now).remove(0);
+        schedule.finish(Report { was_mntr_costly, ..report(second, None) }, INTERVAL, now);
+        let third = due_polls(&mut schedule, &orders, now + Duration::from_secs(20)).remove(0);
+        assert_eq!(third.mntr, !was_mntr_costly);
+    }
 }
 
 #[test]
