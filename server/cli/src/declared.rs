@@ -90,6 +90,7 @@ impl Diff {
             should_wait: false,
             may_delete_backups: true,
             accepts_losses: true,
+            bindings: binding::Cache::default(),
         };
         let mut planned = plan(&cx).await?;
         planned.retain(|(_, differences)| !differences.is_empty());
@@ -115,6 +116,7 @@ impl Apply {
             should_wait: self.wait,
             may_delete_backups: self.delete_backups,
             accepts_losses: self.accept_losses,
+            bindings: binding::Cache::default(),
         };
         let mut outcomes = Vec::new();
         for (entry, differences) in plan(&cx).await? {

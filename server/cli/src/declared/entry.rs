@@ -25,6 +25,7 @@ pub struct Context<'a> {
     pub should_wait: bool,
     pub may_delete_backups: bool,
     pub accepts_losses: bool,
+    pub bindings: binding::Cache,
 }
 
 impl Context<'_> {
@@ -100,7 +101,7 @@ impl<'a> Entry<'a> {
     pub async fn plan(&self, cx: &Context<'_>) -> Result<Vec<Difference>> {
         match self.item {
             Item::Policy(policy) => plan_policy(cx, policy).await,
-            Item::Binding(binding) => binding::plan(cx.client, binding).await,
+            Item::Binding(binding) => binding::plan(cx, binding).await,
             Item::Receiver(receiver) => receiver::plan(cx.client, self.file, receiver).await,
             Item::Ensemble(ensemble) => ensemble::plan(cx, ensemble).await,
             Item::Address(address) => address::plan(cx.client, self.file, address).await,
