@@ -30,7 +30,7 @@ use crate::{
 const SAME_ROUND_MS: i64 = 10 * MINUTE;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Moment {
+pub(super) enum Moment {
     Exact(Timestamp),
     Portable {
         at: Timestamp,
@@ -67,6 +67,13 @@ impl BackupService {
             replace: true,
             ..BringBackQuery::default()
         };
+        if let Some(path) = &path
+            && path.depth() > 0
+            && choice.point.trim().is_empty()
+        {
+            let subtree = Box::pin(self.at_last_moment_with(cx, name, path, subtree)).await?;
+            return Ok(RestorePreview::BringBack(target, subtree));
+        }
         // A tenant's count has none of ZooKeeper's own znodes.
         let is_empty = status.tenant.is_none()
             && status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
@@ -75,8 +82,12 @@ impl BackupService {
             subtree.at = zxid.to_string();
             subtree.backup.clone_from(&choice.backup);
         } else {
-            match self.find_moment(cx, name, &choice.point, status.is_native() || !can_fill).await?
-            {
+            let wanted = parse_time("point", &choice.point)
+                .map_err(|error| blocked(BackupBlocker::NotATime).with_source(error))?;
+            let wanted = wanted.map_or_else(|| self.clock.now(), Timestamp::from);
+            let moment =
+                self.find_moment(cx, name, wanted, status.is_native() || !can_fill).await?;
+            match moment.ok_or_else(|| blocked(BackupBlocker::NothingBefore))? {
                 Moment::Portable { at, .. } if can_fill => {
                     return Ok(RestorePreview::FillEmpty(target, at));
                 }
@@ -103,21 +114,18 @@ impl BackupService {
         Ok(RestorePreview::BringBack(target, subtree))
     }
 
-    /// Finds the last moment up to `point` that can be restored.
+    /// Finds the last moment up to `wanted` that can be restored.
     ///
     /// While the ensemble exists, a deleted one's data counts only if its very time is asked for.
     /// So does what a restore has set aside. Assigned and uploaded backups also count if nothing
     /// else is that old.
-    async fn find_moment(
+    pub(super) async fn find_moment(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
-        point: &str,
+        wanted: Timestamp,
         prefers_exact: bool,
-    ) -> Result<Moment> {
-        let wanted = parse_time("point", point)
-            .map_err(|error| blocked(BackupBlocker::NotATime).with_source(error))?;
-        let wanted = wanted.map_or_else(|| self.clock.now(), Timestamp::from);
+    ) -> Result<Option<Moment>> {
         let (portable, exact) =
             tokio::try_join!(self.visible_backups(cx, name), self.get_exact_backups(cx, name))?;
         let is_gone = self.state.observed(name).is_none();
@@ -142,11 +150,11 @@ impl BackupService {
         });
         let latest = own.chain(ranges.map(|range| range.until.min(wanted))).max();
         if let Some(moment) = choose_moment(latest, portable, wanted, prefers_exact) {
-            return Ok(moment);
+            return Ok(Some(moment));
         }
         let assigned = backups.filter(|backup| backup.ownership == Ownership::Assigned);
         let newest = assigned.map(|backup| backup.at).max();
-        newest.map(Moment::Exact).ok_or_else(|| blocked(BackupBlocker::NothingBefore))
+        Ok(newest.map(Moment::Exact))
     }
 }
 

@@ -110,8 +110,9 @@ pub const PROTECTION: ProtectionMessages = ProtectionMessages {
     time: text!("Go back to", "回到"),
     time_hint: text!(
         "A time in UTC, or a zxid. Menagerie takes the last moment up to then that it has. Leave \
-         it empty for the latest.",
-        "UTC 时间或 zxid。Menagerie 会选用不晚于该时间的最后一个可恢复时刻。留空表示最新。"
+         it empty for the latest; for one path, the latest that had it.",
+        "UTC 时间或 zxid。Menagerie 会选用不晚于该时间的最后一个可恢复时刻。留空表示最新；\
+         只恢复一个路径时，表示该路径最后存在的时刻。"
     ),
     what: text!("What to restore", "恢复内容"),
     everything: text!("Everything", "全部数据"),

@@ -5,6 +5,7 @@
 //! administrators see past them, which is audited.
 
 mod export;
+mod last_moment;
 mod visibility;
 
 use std::time::Duration;

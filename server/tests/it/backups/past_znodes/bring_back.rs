@@ -68,6 +68,24 @@ async fn deleted_subtree_comes_back_whole_from_its_row() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn deleted_path_comes_back_without_a_time() {
+    let fixture = Fixture::start(Vec::new()).await;
+    grant_editor_role(&fixture.server).await;
+    for path in ["/gone", "/gone/a"] {
+        fixture.create(path, b"kept", Acls::anyone_all()).await;
+    }
+    fixture.back_up().await;
+    let delete = async || {
+        for path in ["/gone/a", "/gone"] {
+            fixture.owner.delete(path, None).await.unwrap();
+        }
+    };
+    fixture.ship_after(delete).await;
+    fixture.bring_back(&fixture.choose(&[("one_path", "yes"), ("path", "/gone")]).await).await;
+    assert_eq!(fixture.data("/gone/a").await.as_deref(), Some(&b"kept"[..]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn counter_of_broker_ids_comes_back_with_its_version() {
     let fixture = Fixture::start(Vec::new()).await;
     grant_editor_role(&fixture.server).await;
