@@ -66,6 +66,9 @@ pub async fn snapshot(
                 .map(|chunk| chunk?.map_err(io::Error::other));
             Ok(Snapshot { zxid, bytes, content: Box::pin(content) })
         }
+        (StatusCode::OK, None) => Err(SnapshotError::Failed(AdminError::UnexpectedResponse(
+            "200 OK without the header last_zxid".to_owned(),
+        ))),
         (StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN, _) => Err(SnapshotError::Denied),
         (StatusCode::SERVICE_UNAVAILABLE, _) => Err(SnapshotError::Disabled),
         (StatusCode::TOO_MANY_REQUESTS, _) => Err(SnapshotError::RateLimited),
@@ -86,4 +89,23 @@ async fn send_request(
     // The task ends when the response has been read or dropped.
     tokio::spawn(connection);
     Ok(sender.send_request(request).await?)
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::io::{AsyncReadExt, AsyncWriteExt, duplex};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn success_without_zxid_is_an_unexpected_response() {
+        let (client, mut server) = duplex(4_096);
+        tokio::spawn(async move {
+            server.read_u8().await.unwrap();
+            server.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n").await.unwrap();
+            std::future::pending::<()>().await;
+        });
+        let result = snapshot(client, "root", &SecretString::from("secret")).await;
+        assert!(matches!(result, Err(SnapshotError::Failed(AdminError::UnexpectedResponse(_)))));
+    }
 }
