@@ -12,7 +12,7 @@ use std::sync::Arc;
 use menagerie_core::{
     cipher::Cipher,
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     EnsembleName, Uid,
@@ -86,6 +86,12 @@ impl AccessService {
     pub async fn refresh_credentials(&self) -> Result<()> {
         self.credentials.cached.send_replace(Arc::new(self.store.credentials().await?));
         Ok(())
+    }
+
+    /// Reloads the credentials after a change. If that fails, the change still stands, and applies
+    /// from the next periodic refresh on.
+    async fn refresh_credentials_after_commit(&self) {
+        self.refresh_credentials().await.ok_or_warn("could not reload the credentials");
     }
 
     /// Loads the credentials page.
@@ -183,7 +189,8 @@ impl AccessService {
         self.store
             .confirm_credential(validate::id(&id.0, AppError::NoSuchGrant)?, &uid, &intent)
             .await?;
-        self.refresh_credentials().await
+        self.refresh_credentials_after_commit().await;
+        Ok(())
     }
 
     fn find_credential(&self, cx: &RequestContext, id: &CredentialId) -> Result<Credential> {
@@ -224,7 +231,7 @@ impl AccessService {
         let encrypted =
             EncryptedCredential { credential, password, confirmed_uids, confirmed_before: None };
         self.store.add_credential(id, &encrypted, &intent).await?;
-        self.refresh_credentials().await?;
+        self.refresh_credentials_after_commit().await;
         Ok(CredentialId(id.to_string()))
     }
 
@@ -241,7 +248,8 @@ impl AccessService {
         {
             return Err(not_found());
         }
-        self.refresh_credentials().await
+        self.refresh_credentials_after_commit().await;
+        Ok(())
     }
 
     fn encrypt_secret(&self, credential: &Credential, secrets: &Secrets) -> Result<String> {

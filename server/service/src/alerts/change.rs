@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     Verb,
@@ -131,7 +131,7 @@ impl AlertService {
             return Err(not_found());
         }
         // The change is committed. If this refresh fails, the background task catches up shortly.
-        drop(self.refresh_alerts().await);
+        self.refresh_alerts().await.ok_or_warn("could not reload the alerts");
         Ok(())
     }
 

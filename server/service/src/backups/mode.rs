@@ -2,7 +2,10 @@
 
 use std::sync::Arc;
 
-use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_core::{
+    context::RequestContext,
+    error::{LogError, Result},
+};
 use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
@@ -75,7 +78,8 @@ impl BackupService {
                 .with_reason(reason)
                 .with_change(Some(audit_state(before)), Some(audit_state(planned.own)));
             self.store.save_backup_mode(name, planned.own, &intent).await?;
-            self.refresh_modes().await?;
+            // The change is committed. If this refresh fails, the background task catches up.
+            self.refresh_modes().await.ok_or_warn("could not reload the backup modes");
         }
         Ok(planned)
     }

@@ -2,7 +2,7 @@
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     Verb,
@@ -205,7 +205,7 @@ impl AlertService {
             ));
         }
         // The change is committed. If this refresh fails, the background task catches up shortly.
-        drop(self.refresh_receivers().await);
+        self.refresh_receivers().await.ok_or_warn("could not reload the receivers");
         Ok(())
     }
 }
