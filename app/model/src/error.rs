@@ -309,7 +309,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 65] = [
+    pub const KINDS: [&'static str; 67] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",

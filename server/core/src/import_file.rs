@@ -34,7 +34,9 @@ pub struct ImportFile<'a> {
 /// Size limits in bytes, after decompression.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// Maximum size of a line, and of a file that isn't JSON lines.
+    /// Maximum size of a line.
+    pub line: usize,
+    /// Maximum size of a file that isn't JSON lines.
     pub in_memory: usize,
     /// Maximum size of any file.
     pub total: u64,

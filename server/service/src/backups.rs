@@ -8,7 +8,6 @@ mod check;
 mod choose;
 mod create;
 mod earlier;
-mod encryption;
 mod exact;
 mod file;
 mod mode;
@@ -59,13 +58,15 @@ use crate::{
     audit::AuditService,
     boxed,
     clients::ClientService,
+    encrypted_files::EncryptedFiles,
     lookup::{Lookup, ownership::may_see_deleted},
     self_service::PolicyService,
     sessions::SessionService,
     znodes::ZnodeService,
 };
 
-pub use self::exact::{Upload, read_keys, remove_abandoned_uploads};
+pub use self::exact::{Upload, remove_abandoned_uploads};
+pub use crate::encrypted_files::read_keys;
 
 const HOUR_MS: i64 = 3_600_000;
 
@@ -381,7 +382,11 @@ impl BackupService {
         name: &EnsembleName,
         backup: &Backup,
     ) -> Result<Content<'static>> {
-        self.open_file(&archive_key(name, backup), backup.is_encrypted).await
+        self.files()?.open(&archive_key(name, backup), backup.is_encrypted).await
+    }
+
+    fn files(&self) -> Result<EncryptedFiles<'_>> {
+        Ok(EncryptedFiles { archive: self.archive()?, config: &self.config.backup.exact })
     }
 
     /// Returns the storage for backup files, or an error if backups are disabled.

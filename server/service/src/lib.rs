@@ -22,6 +22,7 @@ pub mod backups;
 mod claim;
 pub mod clients;
 pub mod clusters;
+mod encrypted_files;
 pub mod ensemble;
 pub mod fleet;
 pub mod idempotency;

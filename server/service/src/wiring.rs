@@ -190,6 +190,7 @@ impl Subjects {
                 .admission(admission.clone())
                 .build(),
         );
+        let archive: Option<Arc<dyn Archive>> = archive.map(Arc::from);
         let znodes = Arc::new(
             ZnodeService::builder()
                 .config(config.clone())
@@ -203,6 +204,7 @@ impl Subjects {
                 .policies(policies.clone())
                 .admission(admission.clone())
                 .clients(clients.clone())
+                .archive(archive.clone())
                 .build(),
         );
         let backups = Arc::new(
@@ -219,7 +221,7 @@ impl Subjects {
                 .admission(admission.clone())
                 .clients(clients.clone())
                 .znodes(znodes.clone())
-                .archive(archive.map(Arc::from))
+                .archive(archive)
                 .build(),
         );
         let objects = Arc::new(

@@ -12,8 +12,8 @@ mod bookmark;
 mod change;
 mod child_table;
 pub(crate) mod chroot;
+mod closed_parent;
 pub(crate) mod compare;
-mod compare_file;
 mod compression;
 mod counters;
 pub mod display;
@@ -23,6 +23,7 @@ mod export;
 mod follow;
 mod import;
 mod indent;
+mod job;
 mod levels;
 mod login;
 pub(crate) mod mirror;
@@ -45,6 +46,7 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
+use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Verb,
     error::AppError,
@@ -71,7 +73,9 @@ pub use batch::{Batch, ExportLines, Record};
 pub use change::{AppliedChange, Confirmation, invalid, is_client_znode};
 pub use export::Export;
 pub use follow::ZnodeSubscription;
-pub use import::{ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES};
+pub use import::{ImportDifferences, ImportOptions, ImportSource, ImportSummary};
+pub(crate) use job::Origin;
+pub use job::{Outcome, Upload};
 pub use login::AclLogin;
 pub use menagerie_zookeeper::znodes::Counter;
 pub use substitute_acl::{parse_substitute_acl, substitute_hidden_digests};
@@ -102,6 +106,9 @@ pub struct ZnodeService {
     policies: Arc<PolicyService>,
     admission: Arc<AdmissionService>,
     clients: Arc<ClientService>,
+    archive: Option<Arc<dyn Archive>>,
+    #[builder(default, setter(skip))]
+    surveys: job::Surveys,
     /// The child names that users have listed.
     #[builder(default, setter(skip))]
     names: Arc<NamesCache>,
@@ -138,7 +145,12 @@ impl ZnodeService {
         F: Future<Output = Result<T, ZnodeAccessError>>,
     {
         match read().await {
-            Err(ZnodeAccessError::Read(ReadError::NoResponse(_))) => {
+            Err(
+                ZnodeAccessError::Read(ReadError::NoResponse(_))
+                | ZnodeAccessError::Other(Error {
+                    kind: AppError::EnsembleUnreachable { .. }, ..
+                }),
+            ) => {
                 self.sessions.close_sessions(name);
                 read().await
             }

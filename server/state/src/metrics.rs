@@ -12,7 +12,7 @@ mod snapshot;
 
 use std::{sync::Mutex, time::Duration};
 
-use menagerie_model::{IntoEnumIterator, actions::ActionKind, operations::OperationState};
+use menagerie_model::{actions::ActionKind, operations::OperationState};
 use prometheus_client::{
     metrics::{counter::Counter, family::Family, gauge::Gauge, histogram::Histogram, info::Info},
     registry::Registry,

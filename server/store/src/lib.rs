@@ -69,6 +69,7 @@ pub use timeline::{PackedSeries, PathMinute, StoredState, TimelineRow};
 use tokio::sync::watch;
 pub use unreadable::UnreadableRows;
 pub use znodes::change::{Incarnation, Undo};
+pub use znodes::spool::{PartId, PartKind, Spool, StoredPart, UnusedPart};
 
 // Makes Cargo expand the query macros again when `make sqlx` names a new folder for their output.
 const _: Option<&str> = option_env!("SQLX_OFFLINE_DIR");

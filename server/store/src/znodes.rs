@@ -2,4 +2,5 @@
 
 mod bookmark;
 pub(crate) mod change;
+pub(crate) mod spool;
 mod usage;

@@ -1,5 +1,5 @@
 //! Deletes expired rows from Postgres: sessions, failed sign-in counts that no longer throttle, old
-//! OpenSaola actions, and long-deleted ensembles.
+//! OpenSaola actions, long-deleted ensembles, and the uploads and undo data of znodes.
 
 use std::time::Duration;
 
@@ -19,6 +19,9 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             () = sleep(INTERVAL) => {}
         }
         if let Err(error) = services.accounts.sweep().await {
+            debug!("{}", error.chain());
+        }
+        if let Some(Err(error)) = stop.run_until_cancelled(services.znodes().sweep_spools()).await {
             debug!("{}", error.chain());
         }
     }

@@ -1,6 +1,6 @@
 //! Znode access over a session: stats, children, data, ACLs, tree walks, watches and writes.
 
-mod base64_text;
+pub mod base64_text;
 mod cache;
 mod compare;
 mod convert;
@@ -33,7 +33,9 @@ pub use multi_read::ReadOutcome;
 pub use sequence::Counter;
 pub use walk::{Step, Walk, WalkEntry};
 pub use watch::Watches;
-pub use write::{Created, SkippedDelete, Write, WriteError};
+pub use write::{
+    Created, MAX_TRANSACTION_BYTES, MAX_TRANSACTION_WRITES, SkippedDelete, Write, WriteError,
+};
 
 const READ_TIMEOUT: Duration = Duration::from_secs(3);
 /// The timeout for listing children, of which there can be millions.

@@ -18,13 +18,10 @@ pub const MAX_DATA_BYTES: usize = 8 << 20;
 /// The maximum size of a text whose concurrent edits are merged.
 pub const MAX_MERGE_BYTES: usize = 64 * 1024;
 
-/// The maximum number of znodes in one deletion or ACL change.
-pub const MAX_ZNODES: u32 = 100_000;
-
 /// The maximum number of the newest children that a deletion can be told to keep. Each batch holds
 /// their names in memory.
 pub const MAX_KEPT_CHILDREN: u16 = 10_000;
 
-/// The maximum number of counter increments (steps) per request, across all parents. Each step
-/// costs two ZooKeeper operations.
+/// The most increments (steps) by which one counter is advanced. Each step costs two ZooKeeper
+/// operations.
 pub const MAX_COUNTER_STEPS: u32 = 200_000;

@@ -14,7 +14,8 @@ use crate::{
 /// How late a request may arrive if it was in flight when its sender died.
 const MAX_REQUEST_DELAY: Duration = Duration::from_secs(20);
 
-const WITHOUT_INTENT: &str = "select o.action || ' ' || o.id::text || ' has no row in the audit' from operation o
+const WITHOUT_INTENT: &str =
+    "select o.action || ' ' || o.id::text || ' has no row in the audit' from operation o
     where not exists (select 1 from audit_event a where a.operation = o.id and a.kind = 'intent'
       and (a.action = o.action
         or o.locked_host is not null and a.action not in ('pause', 'continue', 'abort')))";

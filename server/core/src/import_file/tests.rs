@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::*;
 
-const LIMITS: Limits = Limits { in_memory: 100_000, total: 1_000_000 };
+const LIMITS: Limits = Limits { line: 100_000, in_memory: 100_000, total: 1_000_000 };
 
 fn znodes(bytes: &[u8]) -> Result<Vec<Value>> {
     read(bytes, LIMITS)?.znodes.collect()
@@ -196,7 +196,7 @@ proptest! {
 
 #[test]
 fn many_tiny_objects_are_rejected_before_parsing() {
-    let limits = Limits { in_memory: 2_000_000, total: 4_000_000 };
+    let limits = Limits { line: 2_000_000, in_memory: 2_000_000, total: 4_000_000 };
     for separator in [",", ",\n"] {
         let objects = format!("[{}]", vec![r#"{"a":0}"#; 200_000].join(separator));
         assert_eq!(

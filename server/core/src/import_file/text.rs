@@ -83,8 +83,8 @@ impl<'a> Lines<'a> {
             let line_end = buffered.get(length).copied();
             line.extend_from_slice(&buffered[..length]);
             self.text.consume(length);
-            if line.len() > self.limits.in_memory {
-                return Err(at_line(self.number, too_large(self.limits.in_memory as u64)));
+            if line.len() > self.limits.line {
+                return Err(at_line(self.number, too_large(self.limits.line as u64)));
             }
             if line_end.is_some() {
                 self.text.consume(1);

@@ -18,17 +18,19 @@ impl AdmissionService {
         encode(self.access.credentials().cipher(), payload)
     }
 
+    pub(crate) fn decode_payload<T: DeserializeOwned>(&self, stored: &str) -> Result<T> {
+        decode(self.access.credentials().cipher(), stored).ok_or_else(unreadable)
+    }
+
     pub(crate) async fn load_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.find_payload(request).await?;
-        decode(self.access.credentials().cipher(), &stored.ok_or_else(erased)?)
-            .ok_or_else(unreadable)
+        self.decode_payload(&stored.ok_or_else(erased)?)
     }
 
     /// Loads a payload and erases it, so that it can't be applied again.
     pub(crate) async fn take_payload<T: DeserializeOwned>(&self, request: Uuid) -> Result<T> {
         let stored = self.store.take_payload(request).await?;
-        decode(self.access.credentials().cipher(), &stored.ok_or_else(erased)?)
-            .ok_or_else(unreadable)
+        self.decode_payload(&stored.ok_or_else(erased)?)
     }
 }
 

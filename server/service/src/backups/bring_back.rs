@@ -1,21 +1,21 @@
-//! Reads one subtree from either kind of backup, as a file to import.
+//! Reads one subtree from either kind of backup, as an upload to import.
 
-use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{
-    EnsembleName, Verb, access::Scope, backups::BackupBlocker, znodes::ZnodePath,
+use futures::{
+    StreamExt, TryStreamExt,
+    stream::{self, BoxStream},
 };
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{EnsembleName, Verb, access::Scope, backups::BackupBlocker, znodes::ZnodePath};
 use menagerie_view::backups::restore::BringBackQuery;
 use menagerie_zookeeper::znodes::StatResult;
 use serde_json::json;
+use tokio::time::timeout;
 
-use super::{
-    BackupService, blocked,
-    exact::in_time,
-    file::{RecordReader, unreadable},
-};
+use super::{BackupService, blocked, exact::in_time, file::RecordReader};
 use crate::{
     boxed,
-    znodes::{MAX_IMPORT_FILE_BYTES, Record, ZnodeAccessError, parse_path},
+    encrypted_files::unreadable,
+    znodes::{Origin, Record, Upload, ZnodeAccessError, parse_path},
 };
 
 /// Enough for any time or zxid.
@@ -36,43 +36,18 @@ impl Selection {
     }
 }
 
-/// The JSON lines of the selected znodes.
-pub(super) struct SubtreeFile {
-    pub selection: Selection,
-    lines: String,
-    has_root: bool,
-}
-
-impl SubtreeFile {
-    pub fn push(&mut self, record: &Record) {
-        self.has_root |= record.path == self.selection.root;
-        self.lines.push_str(&record.to_line());
-    }
-
-    pub const fn is_too_large(&self) -> bool {
-        self.lines.len() > MAX_IMPORT_FILE_BYTES
-    }
-}
+pub(super) type Records = BoxStream<'static, Result<Vec<Record>>>;
 
 impl BackupService {
-    /// Returns a backed-up subtree as JSON lines, to be imported into `target`. That ignores ACLs,
-    /// so it is audited, and takes the right to download it.
+    /// Stores a backed-up subtree as an upload to `target`. That ignores ACLs, so it is audited, and
+    /// takes the right to download it.
     #[boxed]
-    pub async fn read_backed_up_subtree(
+    pub async fn upload_backed_up_subtree(
         &self,
         cx: &RequestContext,
         target: &EnsembleName,
         query: &BringBackQuery,
-    ) -> Result<String> {
-        in_time(Box::pin(self.read_subtree(cx, target, query))).await
-    }
-
-    async fn read_subtree(
-        &self,
-        cx: &RequestContext,
-        target: &EnsembleName,
-        query: &BringBackQuery,
-    ) -> Result<String> {
+    ) -> Result<Upload> {
         let source = match query.from.trim().parse() {
             _ if query.from.trim().is_empty() => target.clone(),
             Ok(Scope::Ensemble(source)) => source,
@@ -80,28 +55,35 @@ impl BackupService {
         };
         self.authorize_reading(cx, &source)?;
         let root = parse_path(&query.path)?;
-        let missing_ancestors = if query.to.trim().is_empty() {
-            self.missing_ancestors(cx, target, &root).await?
-        } else {
-            Vec::new()
+        let to = if query.to.trim().is_empty() { None } else { Some(parse_path(query.to.trim())?) };
+        let missing_ancestors = match to {
+            None => self.missing_ancestors(cx, target, &root).await?,
+            Some(_) => Vec::new(),
         };
         let at: String = query.at.chars().take(MAX_AUDITED_CHARS).collect();
         self.audit_backup_read(cx, &source, json!({ "backup": at, "path": root })).await?;
-        let file = SubtreeFile {
-            selection: Selection { root, missing_ancestors },
-            lines: String::new(),
-            has_root: false,
+        let selection = Selection { root: root.clone(), missing_ancestors };
+        let mut records = match query.portable {
+            true => in_time(self.read_portable_znodes(cx, &source, &query.at, selection)).await?,
+            false => {
+                in_time(Box::pin(self.read_exact_znodes(cx, &source, query, selection))).await?
+            }
         };
-        let file = match query.portable {
-            true => self.read_portable_znodes(cx, &source, &query.at, file).await?,
-            false => self.read_exact_znodes(cx, &source, query, file).await?,
+        let checked = async_stream::try_stream! {
+            let mut has_root = false;
+            while let Some(batch) = records.try_next().await? {
+                has_root |= batch.iter().any(|record| record.path == root);
+                yield batch;
+            }
+            if !has_root {
+                Err(blocked(BackupBlocker::NotInBackup))?;
+            }
         };
-        if file.is_too_large() {
-            return Err(blocked(BackupBlocker::SubtreeTooLarge {
-                max_bytes: MAX_IMPORT_FILE_BYTES as u32,
-            }));
-        }
-        if file.has_root { Ok(file.lines) } else { Err(blocked(BackupBlocker::NotInBackup)) }
+        let stored =
+            self.znodes.store_records(cx, target, checked.boxed(), Origin::Backup, to.as_ref());
+        timeout(self.config.backup.time_limit(), stored)
+            .await
+            .map_err(|_| blocked(BackupBlocker::ReadTooSlow))?
     }
 
     async fn missing_ancestors(
@@ -132,20 +114,19 @@ impl BackupService {
         cx: &RequestContext,
         name: &EnsembleName,
         at: &str,
-        mut file: SubtreeFile,
-    ) -> Result<SubtreeFile> {
+        selection: Selection,
+    ) -> Result<Records> {
         let backup = self.find_backup(cx, name, at).await?;
-        let _permit = self.acquire_read(cx).await?;
-        let mut reader = RecordReader::new(self.backup_content(name, &backup).await?);
-        while !file.is_too_large()
-            && let Some(records) = reader.next().await.map_err(unreadable)?
-        {
-            for record in records {
-                if file.selection.contains(record.path.as_str()) {
-                    file.push(&record);
-                }
-            }
-        }
-        Ok(file)
+        let permit = self.acquire_read(cx).await?;
+        let reader = RecordReader::new(self.backup_content(name, &backup).await?);
+        let batches = stream::try_unfold((reader, permit), |(mut reader, permit)| async move {
+            let records = reader.next().await.map_err(unreadable)?;
+            Ok(records.map(|records| (records, (reader, permit))))
+        });
+        let select = move |mut records: Vec<Record>| {
+            records.retain(|record| selection.contains(record.path.as_str()));
+            records
+        };
+        Ok(batches.map_ok(select).boxed())
     }
 }

@@ -4,11 +4,9 @@ use menagerie_core::error::Result;
 use menagerie_model::{EnsembleName, Timestamp, backups::Backup};
 use tracing::warn;
 
-use super::{
-    BackupService,
-    file::{RecordReader, unreadable},
-};
+use super::{BackupService, file::RecordReader};
 use crate::boxed;
+use crate::encrypted_files::unreadable;
 
 impl BackupService {
     /// Reads the unchecked backups of one ensemble, or of all. Returns the times of those that stay

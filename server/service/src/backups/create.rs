@@ -133,7 +133,10 @@ impl BackupService {
 
     async fn write_backup(&self, claim: &BackupClaim, export: Export) -> Result<()> {
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
-        let backup = Backup { is_encrypted: self.encrypts_files(), ..Backup::started(claim.at) };
+        let backup = Backup {
+            is_encrypted: self.config.backup.exact.has_key(),
+            ..Backup::started(claim.at)
+        };
         let key = archive_key(&claim.name, &backup);
         let mut writer = BackupWriter {
             service: self,
@@ -147,7 +150,7 @@ impl BackupService {
             Ok(writer.next().await?.map(|bytes| (bytes, writer)))
         })
         .boxed();
-        let result = match self.put_file(&key, content).await {
+        let result = match self.files()?.put(&key, content).await {
             Ok(()) => writer.verify().await,
             Err(error) => Err(error),
         };

@@ -57,8 +57,11 @@ use serde_json::{Value, json};
 use tokio::sync::{Semaphore, watch};
 use uuid::Uuid;
 
-use super::{BackupService, Download, blocked, file::unreadable};
-use crate::{boxed, input::time::parse_time, lookup::ownership::may_see_deleted};
+use super::{BackupService, Download, blocked};
+use crate::{
+    boxed, encrypted_files::current_keys, encrypted_files::unreadable, input::time::parse_time,
+    lookup::ownership::may_see_deleted,
+};
 
 pub(super) use self::past::in_time;
 pub use self::{upload::Upload, upload_folder::remove_abandoned_uploads};
@@ -97,16 +100,6 @@ impl Default for ExactCache {
             analyses: writes::Analyses::default(),
         }
     }
-}
-
-/// Reads the configured secrets.
-pub fn read_keys(config: &ExactBackupConfig) -> Result<Keys> {
-    let failed = || Error::internal("could not read `backup.exact.key`");
-    let Some(text) = config.read_key().map_err(|error| failed().with_source(error))? else {
-        return Ok(Keys::default());
-    };
-    Keys::parse(text.expose_secret())
-        .map_err(|problem| failed().with_source(format!("it {problem}")))
 }
 
 impl BackupService {
@@ -358,7 +351,7 @@ impl BackupService {
     /// Returns the storage and the keys for the files.
     async fn exact_store(&self) -> Result<(Arc<dyn Archive>, Keys)> {
         let archive = self.archive.clone().ok_or_else(|| blocked(BackupBlocker::ExactOff))?;
-        Ok((archive, self.current_keys().await?))
+        Ok((archive, current_keys(&self.config.backup.exact).await?))
     }
 }
 

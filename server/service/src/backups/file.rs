@@ -77,14 +77,6 @@ fn damaged() -> io::Error {
     io::Error::other("it is damaged")
 }
 
-pub fn unreadable(error: io::Error) -> Error {
-    Error::new(
-        AppError::BackupBlocked { blocker: BackupBlocker::Unreadable },
-        "could not read the backup's file",
-    )
-    .with_source(error)
-}
-
 #[cfg(test)]
 mod tests {
     use flate2::{Compression, write::GzEncoder};

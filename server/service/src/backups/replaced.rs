@@ -34,7 +34,7 @@ impl BackupService {
             .map_err(|error| Error::internal("could not connect").with_source(error))?;
         let key = format!(
             "{name}/replaced/{pod}-{operation}.jsonl.gz{}",
-            key_suffix(self.encrypts_files())
+            key_suffix(self.config.backup.exact.has_key())
         );
         let encoder = Some(GzEncoder::new(Vec::new(), Compression::default()));
         let mut writer = MemberWriter {
@@ -49,10 +49,11 @@ impl BackupService {
             Ok(writer.next().await?.map(|bytes| (bytes, writer)))
         })
         .boxed();
-        self.put_file(&key, content).await?;
+        self.files()?.put(&key, content).await?;
         let failed = || Error::internal("could not read the file back");
         let content = self
-            .open_file(&key, self.encrypts_files())
+            .files()?
+            .open(&key, self.config.backup.exact.has_key())
             .await
             .map_err(|error| failed().with_source(error))?;
         let znodes = count_records(RecordReader::new(content))

@@ -6,15 +6,18 @@ use std::{borrow::Cow, time::Duration};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::{
     tenants::thaw_acl,
+    znodes::change::ZnodeInputError,
     znodes::{Acl, Stat, ZnodePath, cmp_walk_order, versions::kept_version},
 };
 use menagerie_view::znodes::change::action::ZnodeAction;
 use menagerie_zookeeper::{
     decode::as_text,
     session::Session,
+    znodes::base64_text,
     znodes::{Counter, ReadError, Step, Walk, WalkEntry},
 };
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use tokio::time::Instant;
 
 use super::{ZnodeAccessError, acl_bytes, change::is_forbidden, join_within_bytes, mask_digests};
@@ -26,11 +29,15 @@ const MAX_ACL_BYTES: usize = 4 << 20;
 /// Ends a batch early, because each level of a deep tree takes two round trips.
 const MAX_BATCH_TIME: Duration = Duration::from_secs(5);
 
+/// The ACL of an imported znode that names none.
+const OPEN_ACL: &str = "world:anyone:cdrwa";
+
 /// An exported znode.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Record {
     pub path: ZnodePath,
     /// `None` for null.
+    #[serde(with = "base64_text")]
     pub data: Option<Vec<u8>>,
     /// Whether empty data may have been null: older exports, and those of other tools, don't say.
     pub may_be_null: bool,
@@ -57,6 +64,38 @@ impl Record {
             sequence: 0,
             version: None,
         }
+    }
+
+    /// Converts a znode of an imported file, which its reader has checked.
+    pub(super) fn from_imported(mut znode: Value) -> Result<Self, ZnodeInputError> {
+        let path = ZnodePath::parse_exported(znode["path"].as_str().unwrap_or_default())
+            .map_err(ZnodeInputError::Path)?;
+        let bytes = match (znode.get_mut("text").map(Value::take), znode["base64"].as_str()) {
+            (_, Some(base64)) => {
+                let decoded = STANDARD.decode(base64.split_ascii_whitespace().collect::<String>());
+                Some(decoded.map_err(|_| ZnodeInputError::Base64)?)
+            }
+            (Some(Value::String(text)), None) => Some(text.into_bytes()),
+            _ => None,
+        };
+        let entries = znode["acl"].as_array().filter(|entries| !entries.is_empty());
+        let entries: Vec<&str> = entries
+            .map_or(vec![OPEN_ACL], |entries| entries.iter().filter_map(Value::as_str).collect());
+        let parse = |entry: &str| entry.parse().map_err(|_| ZnodeInputError::bad_acl_entry(entry));
+        let acl = entries.into_iter().map(parse).collect::<Result<_, _>>()?;
+        let null = znode["null"].as_bool();
+        Ok(Self {
+            sequence: u32::deserialize(&znode["sequence"]).unwrap_or(0),
+            version: Option::deserialize(&znode["version"]).unwrap_or(None),
+            // A record that names no data must not empty a znode that exists.
+            keeps_data: znode["keepData"] == true || (bytes.is_none() && null.is_none()),
+            ..Self::new(path, bytes.unwrap_or_default(), null, acl)
+        })
+    }
+
+    /// Returns the memory that its path, data and ACL take.
+    pub fn size(&self) -> usize {
+        self.path.as_str().len() + self.bytes().len() + acl_bytes(&self.acl)
     }
 
     /// Returns the data, treating null as empty.

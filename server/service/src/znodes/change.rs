@@ -1,11 +1,12 @@
 //! Changes znodes. A request becomes a list of writes, each with its expected version. The undo is
-//! read first, and stored with the audit record before the first write.
+//! read first, and stored with the audit record before the first write. A change to a subtree is
+//! read by [`super::job`], which comes back here if it fits into one transaction.
 //!
 //! # Invariants
 //!
 //! - A change or an undo never hits a znode that was recreated since it was read.
 //! - A conflict never loses the user's input.
-//! - A subtree is deleted only after its exact count was shown.
+//! - A subtree is deleted only after its count was shown.
 //! - A delete without an undo, and an ACL that may lock Menagerie out, are refused unless the
 //!   caller confirms them.
 //! - ZooKeeper's own znodes are never changed. Those of another owner are changed only after the
@@ -18,28 +19,30 @@ mod apply;
 mod clear;
 mod diff;
 mod editor;
+mod extent;
 mod history;
 mod inverse;
 mod page;
-mod parts;
 mod prepare;
 mod preview;
 mod record;
 mod submit;
 mod undo;
 
+use std::time::Duration;
+
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, OperationId, Verb,
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
     znodes::{
         Acl, ZnodePath,
-        change::{MAX_ZNODES, NoUndo, ZnodeBlocker, ZnodeOwner},
+        change::{NoUndo, ZnodeBlocker, ZnodeOwner},
     },
 };
 use menagerie_view::{
@@ -52,14 +55,22 @@ use menagerie_zookeeper::{
 };
 use serde_json::Value;
 
+use self::prepare::Prepared;
 use super::{ZnodeAccessError, ZnodeService, counters};
 use crate::boxed;
+use crate::znodes::{
+    Outcome,
+    job::{Consent, Job, JobResult, Submission},
+};
 
-pub(super) use prepare::quota_writes;
+pub(super) use self::{
+    apply::map_refusal,
+    clear::is_child,
+    inverse::MAX_BYTES as MAX_INLINE_UNDO_BYTES,
+    prepare::{quota_writes, require_unmasked},
+    submit::required_verb,
+};
 pub use prepare::{is_client_znode, is_forbidden};
-
-/// The maximum number of znodes in one change.
-const MAX_CHANGED_ZNODES: usize = MAX_ZNODES as usize;
 
 /// The confirmation of a change by a user or API client.
 #[derive(Clone, Copy, Debug, Default)]
@@ -76,6 +87,8 @@ pub struct Confirmation<'a> {
     pub without_undo: bool,
     /// Whether the caller accepts an ACL that may lock Menagerie out.
     pub allows_lockout: bool,
+    /// How long to wait if it runs as an operation. `None` waits for its end.
+    pub wait: Option<Duration>,
 }
 
 /// The result of a completed change.
@@ -102,69 +115,79 @@ impl ZnodeService {
         name: &EnsembleName,
         change: &ZnodeChange,
         confirmation: Confirmation<'a>,
-    ) -> Result<Submitted<AppliedChange>> {
+    ) -> Result<Outcome<AppliedChange>> {
+        let path = change.path();
         for (verb, path) in change.required_verbs() {
             cx.authorize_at(verb, name, path)?;
         }
         self.lookup.status_of(name)?;
         let reason = self.validate_znode_reason(name, confirmation.reason).await?;
-        let is_name_confirmed = confirmation.typed_name.trim() == change.path().name().trim();
-        if !is_name_confirmed && matches!(change, ZnodeChange::Clear { .. }) {
-            return Err(blocked(change.path(), ZnodeBlocker::Unconfirmed));
+        let has_typed_name = confirmation.typed_name.trim() == path.name().trim();
+        if !has_typed_name && matches!(change, ZnodeChange::Clear { .. }) {
+            return Err(blocked(path, ZnodeBlocker::Unconfirmed));
         }
-        let session = self.require_session(cx, name, change.path()).await?;
-        let prepared = prepare::writes(&session, change, confirmation.expected, self.clock.now())
+        let session = self.require_session(cx, name, path).await?;
+        let prepared = prepare::prepare(&session, change, confirmation.expected, self.clock.now())
             .await
-            .map_err(|error| error.into_error(name, change.path()))?;
-        if !is_name_confirmed && let Some(by) = prepared.owner {
-            return Err(blocked(change.path(), ZnodeBlocker::Owned { by }));
-        }
-        if !is_name_confirmed {
-            let lost = counters::lost_by_writes(&session, &prepared.writes)
-                .await
-                .map_err(|error| error.into_error(name, change.path()))?;
-            if let Some((first, more)) = lost.split_first() {
-                return Err(blocked(
-                    first,
-                    ZnodeBlocker::LosesCounters { more: more.len() as u64 },
-                ));
-            }
-        }
-        // An export of the copy would reveal digests that an export of the source hides.
-        if let ZnodeChange::Copy { path, .. } = change
-            && !cx.rights().may_at(Verb::ZnodeWrite, name, path)
-            && prepared
-                .writes
-                .iter()
-                .filter_map(Write::acl)
-                .flatten()
-                .any(|entry| entry.scheme == "digest")
-        {
-            return Err(blocked(path, ZnodeBlocker::HiddenAcl));
+            .map_err(|error| error.into_error(name, path))?;
+        if !has_typed_name && let Some(by) = prepared.owner(path) {
+            return Err(blocked(path, ZnodeBlocker::Owned { by }));
         }
         if !confirmation.allows_lockout
             && matches!(change, ZnodeChange::Acl { .. } | ZnodeChange::Create { acl: Some(_), .. })
-            && let Some(acl) = prepared.writes.first().and_then(Write::acl)
-            && self.locks_out(name, &session, acl)
+            && prepared.acl().is_some_and(|acl| self.locks_out(name, &session, acl))
         {
-            return Err(blocked(change.path(), ZnodeBlocker::LocksOut));
+            return Err(blocked(path, ZnodeBlocker::LocksOut));
         }
-        // An ephemeral znode would end with its session anyway, and its name has been typed.
-        let is_ephemeral =
-            prepared.owner == Some(ZnodeOwner::Session) && prepared.writes.len() == 1;
-        let deletes_data = matches!(change, ZnodeChange::Delete { .. } | ZnodeChange::Clear { .. })
-            && !is_ephemeral;
-        let record = ChangeRecord {
-            action: change.action().audit_action(),
-            reason,
-            path: prepared.result_path,
-            details: prepared.details,
-            undoes: None,
-            counters: Vec::new(),
-            needs_undo: confirmation.needs_undo || (deletes_data && !confirmation.without_undo),
-            clears: prepared.cleared,
-        };
-        self.submit_writes(cx, name, change.path(), session, prepared.writes, record).await
+        let Confirmation { needs_undo, without_undo, wait, .. } = confirmation;
+        match prepared {
+            Prepared::Subtree(selection) => {
+                let job = Job {
+                    selection,
+                    consent: Consent { has_typed_name, needs_undo, accepts_loss: without_undo },
+                    path: path.clone(),
+                    verbs: change
+                        .required_verbs()
+                        .into_iter()
+                        .map(|(verb, path)| (verb, path.clone()))
+                        .collect(),
+                    is_privileged: false,
+                };
+                let outcome = self.submit_job(cx, name, job, Submission { reason, wait }).await?;
+                // A copy leaves out ephemeral znodes.
+                require_applied(outcome, || {
+                    blocked(path, ZnodeBlocker::Owned { by: ZnodeOwner::Session })
+                })
+            }
+            Prepared::Znode { writes, details, is_ephemeral } => {
+                // An ephemeral znode would end with its session anyway, and its name has been typed.
+                let deletes_data = matches!(change, ZnodeChange::Delete { .. }) && !is_ephemeral;
+                let record = ChangeRecord {
+                    action: change.action().audit_action(),
+                    reason,
+                    path: path.clone(),
+                    details,
+                    undoes: None,
+                    counters: Vec::new(),
+                    needs_undo: needs_undo || (deletes_data && !without_undo),
+                    clears: None,
+                };
+                self.submit_writes(cx, name, path, session, writes, record).await.map(Outcome::from)
+            }
+        }
+    }
+
+    /// Waits for a change that runs as this operation, for at most `wait`.
+    #[boxed]
+    pub async fn wait_for_change(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        id: &OperationId,
+        wait: Option<Duration>,
+    ) -> Result<Outcome<AppliedChange>> {
+        let outcome = self.wait_for_job(cx, name, id, wait).await?;
+        require_applied(outcome, || Error::internal("could not find the result of an operation"))
     }
 
     /// Returns whether an ACL may leave the session without READ or ADMIN.
@@ -209,6 +232,18 @@ pub struct ChangeRecord<'a> {
     /// The planned counts, if the writes clear a batch of children. Such deletes skip znodes that
     /// have changed.
     pub clears: Option<ClearOutcome>,
+}
+
+/// Fails with `nothing` if the job had nothing to write.
+fn require_applied(
+    outcome: Outcome<JobResult>,
+    nothing: impl FnOnce() -> Error,
+) -> Result<Outcome<AppliedChange>> {
+    Ok(match outcome {
+        Outcome::Done(result) => Outcome::Done(result.applied.ok_or_else(nothing)?),
+        Outcome::Running(id) => Outcome::Running(id),
+        Outcome::Requested(id) => Outcome::Requested(id),
+    })
 }
 
 /// Builds the error for an invalid field of a znode change.

@@ -28,6 +28,7 @@ use super::{
     change::blocked, is_client_znode, is_digest_hidden, mask_digests, parse_cursor, parse_path,
 };
 use crate::boxed;
+use crate::znodes::{ImportSource, Outcome};
 
 /// The limits for one page of a comparison: time spent and differences found.
 pub(super) const PAGE_TIME_LIMIT: Duration = Duration::from_secs(5);
@@ -105,7 +106,8 @@ impl ZnodeService {
         query: &CompareQuery,
         selected: &[String],
         reason: &str,
-    ) -> Result<Submitted<ImportSummary>> {
+        wait: Option<Duration>,
+    ) -> Result<Outcome<ImportSummary>> {
         let (path, target_name, target_path) = parse_query(name, query)?;
         let mut selected: Vec<&str> = selected.iter().map(String::as_str).collect();
         selected.sort_by(|a, b| cmp_walk_order(a, b));
@@ -152,8 +154,8 @@ impl ZnodeService {
         self.import_znodes(
             cx,
             &target_name,
-            records,
-            ImportOptions { replace: true, reason, dry_run: false },
+            ImportSource::Records(records),
+            ImportOptions { replace: true, reason, wait, ..ImportOptions::default() },
         )
         .await
     }

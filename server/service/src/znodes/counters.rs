@@ -37,16 +37,6 @@ pub fn over_budget<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) ->
         .collect()
 }
 
-/// Returns the parents whose counters a copy of this tree would lose.
-pub fn lost_by_copy(tree: &[WalkEntry]) -> Vec<ZnodePath> {
-    over_budget(tree.iter().map(|znode| {
-        (
-            &znode.path,
-            znode.stat.next_sequence().saturating_sub(znode.stat.num_children.unsigned_abs()),
-        )
-    }))
-}
-
 /// Returns the counters of the znodes that these writes create.
 pub fn from_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
     writes.iter().filter_map(|write| match write {
@@ -55,38 +45,6 @@ pub fn from_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
         }
         _ => None,
     })
-}
-
-/// Returns how many steps each counter will still be behind after the writes.
-pub(super) async fn missing_after(
-    session: &Session,
-    counters: &[Counter],
-    writes: &[Write],
-) -> Result<Vec<u32>, ZnodeAccessError> {
-    let mut children: HashMap<ZnodePath, u32> = HashMap::new();
-    for parent in writes
-        .iter()
-        .filter(|write| matches!(write, Write::Create { .. }))
-        .filter_map(|write| write.path().parent())
-    {
-        *children.entry(parent).or_default() += 1;
-    }
-    let missing = counters.iter().zip(session.missing_steps(counters).await?);
-    Ok(missing
-        .map(|(counter, steps)| {
-            steps.saturating_sub(children.get(&counter.parent).copied().unwrap_or(0))
-        })
-        .collect())
-}
-
-/// Returns the parents among these writes whose counters won't be carried over.
-pub(super) async fn lost_by_writes(
-    session: &Session,
-    writes: &[Write],
-) -> Result<Vec<ZnodePath>, ZnodeAccessError> {
-    let counters: Vec<Counter> = from_writes(writes).collect();
-    let missing = missing_after(session, &counters, writes).await?;
-    Ok(over_budget(counters.iter().map(|counter| &counter.parent).zip(missing)))
 }
 
 impl ZnodeService {

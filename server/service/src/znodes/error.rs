@@ -17,6 +17,9 @@ pub enum ZnodeAccessError {
     Session(#[from] SessionError),
     #[error(transparent)]
     Read(#[from] ReadError),
+    /// Postgres or the backup store has failed, or the input is refused.
+    #[error(transparent)]
+    Other(#[from] Error),
     #[error("the ACL of a descendant znode denies access")]
     Denied(ZnodePath),
     #[error("this change to the znode is blocked")]
@@ -32,6 +35,7 @@ impl ZnodeAccessError {
 
     pub fn into_error(self, name: &EnsembleName, path: &ZnodePath) -> Error {
         let kind = match &self {
+            ZnodeAccessError::Other(error) => error.kind.clone(),
             ZnodeAccessError::Session(cause) if let Some(error) = cause.tls_error() => {
                 AppError::EnsembleTls { name: name.clone(), error }
             }

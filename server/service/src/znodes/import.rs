@@ -1,49 +1,66 @@
 //! Imports a tree. Existing znodes are left unchanged unless the caller asks to replace them.
 
-mod target;
+use std::{
+    collections::HashSet,
+    hash::{BuildHasher, RandomState},
+    time::Duration,
+};
 
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, OperationId, Verb,
     audit::AuditAction,
-    error::AppError,
-    form_field::{Field, FieldError},
+    requests::direct_change::common_ancestor,
     self_service::policy::PolicyDecision,
-    znodes::{
-        Acl, AclPermission, ZnodePath,
-        change::{ZnodeBlocker, ZnodeInputError, ZnodeMode},
-    },
+    znodes::{Acl, ZnodePath, change::NoUndo, cmp_walk_order},
 };
-use menagerie_view::{
-    requests::page::Submitted,
-    znodes::{change::action::ZnodeAction, import::ImportPage},
-};
+use menagerie_view::{requests::page::Submitted, znodes::compare::Difference};
 use menagerie_zookeeper::{
     name_list::NameRange,
-    session::Session,
-    znodes::{Counter, Write},
+    znodes::{Counter, Step, Walk},
 };
 use serde_json::json;
+use tokio::time::Instant;
 
-use self::target::{
-    TargetState, find_closed_parent, find_unwritten_tables, read_table, read_target_states,
-};
 use super::{
-    ZnodeAccessError, ZnodeService,
-    batch::Record,
-    change::{ChangeRecord, blocked, invalid, is_client_znode, is_forbidden},
-    counters, versions,
+    Origin, Outcome, Record, Upload, ZnodeAccessError, ZnodeService,
+    change::{ChangeRecord, is_client_znode},
+    compare::{MAX_ROWS, PAGE_TIME_LIMIT, is_compared},
+    counters,
+    job::{Consent, ImportChoices, Job, JobResult, RecordReader, Records, Selection, Submission},
 };
 use crate::boxed;
 
-/// The maximum size of a file imported through the web UI.
-pub const MAX_IMPORT_FILE_BYTES: usize = 2_000_000;
-const MAX_LISTED_CONFLICTS: usize = 20;
+/// The most records for which a preview also lists the znodes that only the ensemble has.
+const MAX_REMEMBERED_RECORDS: u64 = 500_000;
 
-/// The result of an import or its dry run.
+/// The znodes to import, parents first.
+pub enum ImportSource {
+    Records(Vec<Record>),
+    Upload(Upload),
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct ImportOptions<'a> {
+    /// The new path of the first znode, below which the others follow.
+    pub to: Option<ZnodePath>,
+    /// The entries that replace hidden digests.
+    pub substitute: Vec<Acl>,
+    /// Whether to overwrite znodes with different data.
+    pub replace: bool,
+    /// Only these znodes are written, whatever data they have, and their missing ancestors.
+    pub only: Option<Vec<ZnodePath>>,
+    /// Whether the caller accepts that overwritten data is lost for good.
+    pub without_undo: bool,
+    pub reason: &'a str,
+    /// How long to wait for an operation or a preview. `None` waits for its end.
+    pub wait: Option<Duration>,
+}
+
+/// The result of an import or its preview.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ImportSummary {
     /// The number of the audit entry, or `None` if nothing was written.
@@ -57,35 +74,215 @@ pub struct ImportSummary {
     pub first_conflicts: Vec<ZnodePath>,
     /// Parents whose sequence counters were not carried over, or would not be.
     pub counters_behind: Vec<ZnodePath>,
+    /// Why it can't be undone.
+    pub no_undo: Option<NoUndo>,
+    /// Whether a preview ran out of time, and so counts only the first znodes.
+    pub is_partial: bool,
 }
 
-impl ImportSummary {
-    fn add_conflict(&mut self, path: ZnodePath) {
-        self.conflicts += 1;
-        if self.first_conflicts.len() < MAX_LISTED_CONFLICTS {
-            self.first_conflicts.push(path);
+impl From<JobResult> for ImportSummary {
+    fn from(JobResult { applied, totals }: JobResult) -> Self {
+        let summary = Self {
+            audit_number: None,
+            created: totals.created,
+            replaced: totals.replaced(),
+            unchanged: totals.same,
+            conflicts: totals.conflicts,
+            first_conflicts: totals.first_conflicts,
+            counters_behind: totals.counters_behind,
+            no_undo: totals.no_undo,
+            is_partial: totals.is_partial,
+        };
+        match applied {
+            Some(applied) => Self {
+                audit_number: Some(applied.number),
+                counters_behind: applied.counters_behind,
+                no_undo: applied.no_undo,
+                ..summary
+            },
+            None => summary,
         }
     }
 }
 
-#[derive(Clone, Copy, Debug)]
-pub struct ImportOptions<'a> {
-    /// Whether to overwrite znodes with different data.
-    pub replace: bool,
-    pub reason: &'a str,
-    pub dry_run: bool,
+/// The first differences between an upload and the ensemble. The upload is the source side, and the
+/// paths are absolute.
+pub struct ImportDifferences {
+    pub summary: ImportSummary,
+    pub rows: Vec<Difference>,
+    /// Whether `rows` has all of them.
+    pub is_complete: bool,
 }
 
 impl ZnodeService {
-    /// Returns the import page. Requires permission to write znodes.
-    pub fn open_import(&self, cx: &RequestContext, name: &EnsembleName) -> Result<ImportPage> {
+    /// Returns the size of the largest file that the caller can import, if there is a limit. Fails
+    /// without the permission to write znodes.
+    pub fn import_limit(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Option<u64>> {
         cx.authorize(Verb::ZnodeWrite, name)?;
         self.lookup.status_of(name)?;
-        Ok(ImportPage {
-            ensemble: name.clone(),
-            max_bytes: MAX_IMPORT_FILE_BYTES as u64,
-            preview: None,
+        Ok(self.max_upload_bytes(name))
+    }
+
+    /// Creates missing znodes, with their missing parents.
+    #[boxed]
+    pub async fn import_znodes<'a>(
+        &'a self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        source: ImportSource,
+        options: ImportOptions<'a>,
+    ) -> Result<Outcome<ImportSummary>> {
+        let (reason, wait) = (options.reason, options.wait);
+        let Some(job) = self.import_job(cx, name, source, options)? else {
+            return Ok(Outcome::Done(ImportSummary::default()));
+        };
+        let submission =
+            Submission { reason: self.validate_znode_reason(name, reason).await?, wait };
+        Ok(self.submit_job(cx, name, job, submission).await?.map(ImportSummary::from))
+    }
+
+    /// Waits for an import that runs as this operation, for at most `wait`.
+    #[boxed]
+    pub async fn wait_for_import(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        id: &OperationId,
+        wait: Option<Duration>,
+    ) -> Result<Outcome<ImportSummary>> {
+        Ok(self.wait_for_job(cx, name, id, wait).await?.map(ImportSummary::from))
+    }
+
+    /// Counts what an import would do now, and fails where it would.
+    #[boxed]
+    pub async fn preview_import<'a>(
+        &'a self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        source: ImportSource,
+        options: ImportOptions<'a>,
+    ) -> Result<ImportSummary> {
+        let limit = options.wait;
+        let Some(job) = self.import_job(cx, name, source, options)? else {
+            return Ok(ImportSummary::default());
+        };
+        let totals = self.survey(cx, name, &job, limit).await?;
+        Ok(JobResult { applied: None, totals }.into())
+    }
+
+    /// Like [`Self::preview_import`], and lists the differences.
+    #[boxed]
+    pub async fn compare_upload<'a>(
+        &'a self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        upload: Upload,
+        options: ImportOptions<'a>,
+    ) -> Result<ImportDifferences> {
+        let limit = options.wait;
+        let job = self.import_job(cx, name, ImportSource::Upload(upload), options)?;
+        let job = job.ok_or_else(|| Error::internal("could not compare an empty upload"))?;
+        let mut totals = self.survey(cx, name, &job, limit).await?;
+        let mut rows = std::mem::take(&mut totals.differences);
+        let has_room = !totals.is_partial && rows.len() <= MAX_ROWS;
+        let is_complete = has_room
+            && self.list_surplus(cx, name, &job, &mut rows).await?
+            && rows.len() <= MAX_ROWS;
+        rows.truncate(MAX_ROWS);
+        rows.sort_by(|a, b| cmp_walk_order(&a.relative_path, &b.relative_path));
+        Ok(ImportDifferences {
+            summary: JobResult { applied: None, totals }.into(),
+            rows,
+            is_complete,
         })
+    }
+
+    /// Adds the znodes below an import's first one that it lacks. Returns whether those are all.
+    async fn list_surplus(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        job: &Job,
+        rows: &mut Vec<Difference>,
+    ) -> Result<bool> {
+        let Selection::Import { records, choices } = &job.selection else { return Ok(false) };
+        let mut reader = RecordReader::open(self, cx, name, records, choices).await?;
+        if reader.count > MAX_REMEMBERED_RECORDS {
+            return Ok(false);
+        }
+        let (hasher, mut imported) = (RandomState::new(), HashSet::new());
+        while let Some(records) = reader.next().await? {
+            imported.extend(records.iter().map(|record| hasher.hash_one(&record.path)));
+        }
+        cx.authorize_at(Verb::ZnodeRead, name, &job.path)?;
+        let session = self.require_session(cx, name, &job.path).await?;
+        let mut walk = Walk::new(&job.path);
+        let deadline = Instant::now() + PAGE_TIME_LIMIT;
+        while rows.len() <= MAX_ROWS && Instant::now() < deadline {
+            let step = walk
+                .next(&session)
+                .await
+                .map_err(|error| ZnodeAccessError::from(error).into_error(name, &job.path))?;
+            let Some(step) = step else { return Ok(true) };
+            if is_compared(&job.path, &step)
+                && !imported.contains(&hasher.hash_one(step.path()))
+                && let Step::Found(znode) = step
+            {
+                let other_bytes = Some(znode.bytes().len() as u64);
+                rows.push(Difference {
+                    relative_path: znode.path.to_string(),
+                    bytes: None,
+                    other_bytes,
+                });
+            }
+        }
+        Ok(false)
+    }
+
+    /// Returns `None` if there are no records.
+    fn import_job(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        source: ImportSource,
+        options: ImportOptions<'_>,
+    ) -> Result<Option<Job>> {
+        cx.authorize(Verb::ZnodeWrite, name)?;
+        self.lookup.status_of(name)?;
+        let ImportOptions { to, substitute, replace, only, without_undo, .. } = options;
+        let (records, first, top, origin) = match source {
+            ImportSource::Upload(upload) => {
+                (Records::Uploaded(upload.id), upload.first, upload.top, upload.origin)
+            }
+            ImportSource::Records(records) => {
+                let Some(first) = records.first().map(|record| record.path.clone()) else {
+                    return Ok(None);
+                };
+                let top = records
+                    .iter()
+                    .fold(first.clone(), |top, record| common_ancestor(top, &record.path));
+                (Records::InMemory(records.into()), first, top, Origin::File)
+            }
+        };
+        let (path, top) = to.clone().map_or((first, top), |to| (to.clone(), to));
+        cx.authorize_at(Verb::ZnodeWrite, name, &path)?;
+        // The records may lie in several of the caller's subtrees. Each is authorized when it is read.
+        let rights = cx.rights();
+        let mut subtrees = rights.paths(Verb::ZnodeWrite, name);
+        if subtrees.iter().any(|granted| granted.contains(&top)) {
+            subtrees = vec![top];
+        } else {
+            subtrees.retain(|granted| top.contains(granted));
+        }
+        let choices = ImportChoices { to, substitute, replace: replace || only.is_some(), only };
+        Ok(Some(Job {
+            selection: Selection::Import { records, choices },
+            consent: Consent { accepts_loss: without_undo, ..Consent::default() },
+            path,
+            verbs: subtrees.into_iter().map(|subtree| (Verb::ZnodeWrite, subtree)).collect(),
+            // An administrator can restore any znode, so they can also bring one back.
+            is_privileged: origin == Origin::Backup && rights.may(Verb::Admin, name),
+        }))
     }
 
     /// Returns what the policies say about an import.
@@ -110,162 +307,6 @@ impl ZnodeService {
             .await
             .map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
         Ok(!names.iter().any(|child| is_client_znode(&root.child(child))))
-    }
-
-    /// Creates missing znodes. A dry run never files a request.
-    #[boxed]
-    pub async fn import_znodes<'a>(
-        &'a self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        records: Vec<Record>,
-        options: ImportOptions<'a>,
-    ) -> Result<Submitted<ImportSummary>> {
-        cx.authorize(Verb::ZnodeWrite, name)?;
-        for record in &records {
-            cx.authorize_at(Verb::ZnodeWrite, name, &record.path)?;
-            if is_forbidden(ZnodeAction::Write, &record.path) {
-                return Err(blocked(&record.path, ZnodeBlocker::Reserved));
-            }
-        }
-        self.import(cx, name, records, options).await
-    }
-
-    async fn import(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        records: Vec<Record>,
-        options: ImportOptions<'_>,
-    ) -> Result<Submitted<ImportSummary>> {
-        let ImportOptions { replace, reason, dry_run } = options;
-        self.lookup.status_of(name)?;
-        let Some(first) = records.first().map(|record| record.path.clone()) else {
-            return Ok(Submitted::Started(ImportSummary::default()));
-        };
-        let reason = if dry_run { "" } else { self.validate_znode_reason(name, reason).await? };
-        let session = self.require_session(cx, name, &first).await?;
-        let map_error = |error: ZnodeAccessError| error.into_error(name, &first);
-        session.sync().await.map_err(|error| map_error(error.into()))?;
-        let existing = read_target_states(&session, &records)
-            .await
-            .map_err(|error| map_error(error.into()))?;
-        let tables = find_unwritten_tables(&records, &existing, replace);
-        // A replica that is unchanged isn't among the writes, but still depends on its table's
-        // version.
-        let expected = versions::find_expected(
-            records.iter().map(|record| (&record.path, record.data.as_deref())),
-        );
-        let mut summary = ImportSummary::default();
-        let mut writes = Vec::new();
-        let mut counters = Vec::new();
-        for (record, existing) in records.into_iter().zip(existing) {
-            if !matches!(existing, TargetState::Protected) {
-                counters.extend(record.counter());
-            }
-            match existing {
-                TargetState::Unreadable => {
-                    return Err(map_error(ZnodeAccessError::Denied(record.path)));
-                }
-                TargetState::Same => summary.unchanged += 1,
-                TargetState::Missing if record.has_hidden_digests() => {
-                    return Err(blocked(&record.path, ZnodeBlocker::HiddenAcl));
-                }
-                TargetState::Missing if self.relies_on_password(name, &session, &record.acl) => {
-                    return Err(invalid((
-                        Field::Acl,
-                        FieldError::Znode(ZnodeInputError::NotADigest),
-                    )));
-                }
-                TargetState::Missing => {
-                    summary.created += 1;
-                    let Record { path, data, acl, version: final_version, .. } = record;
-                    writes.push(Write::Create {
-                        path,
-                        data,
-                        acl,
-                        mode: ZnodeMode::Persistent,
-                        ttl_s: None,
-                        sequence: None,
-                        final_version,
-                    });
-                }
-                TargetState::Different { version, czxid } if replace => {
-                    summary.replaced += 1;
-                    let final_version = record.version.max(expected.get(&record.path).copied());
-                    writes.push(Write::Set {
-                        path: record.path,
-                        data: record.data,
-                        version,
-                        czxid: Some(czxid),
-                        final_version,
-                    });
-                }
-                TargetState::Different { .. } | TargetState::Protected => {
-                    summary.add_conflict(record.path)
-                }
-            }
-        }
-        for (path, version) in tables {
-            let read = read_table(&session, &path, version).await;
-            let read = read.map_err(|error| ZnodeAccessError::from(error).into_error(name, &path));
-            let Some(table) = read? else { continue };
-            if table.may_be_in_use && !replace {
-                summary.add_conflict(path);
-                continue;
-            }
-            cx.authorize_at(Verb::ZnodeWrite, name, &path)?;
-            writes.push(table.write);
-        }
-        // The import itself leaves the decision to the servers.
-        if dry_run
-            && !self.are_acls_skipped(name)
-            && let Some(path) = find_closed_parent(&session, &writes)
-                .await
-                .map_err(|error| map_error(error.into()))?
-        {
-            let message = format!("could not plan an import below znode {path}");
-            return Err(Error::new(
-                AppError::ZnodeDenied { path, permission: AclPermission::Create },
-                message,
-            ));
-        }
-        let missing =
-            counters::missing_after(&session, &counters, &writes).await.map_err(map_error)?;
-        if dry_run || (writes.is_empty() && missing.iter().all(|steps| *steps == 0)) {
-            self.check_sizes(name, &session, &writes).await.map_err(map_error)?;
-            versions::complete(&mut writes);
-            versions::check(&writes)?;
-            let counters_behind =
-                counters::over_budget(counters.iter().map(|counter| &counter.parent).zip(missing));
-            return Ok(Submitted::Started(ImportSummary { counters_behind, ..summary }));
-        }
-        let details =
-            json!({ "znode": first, "created": summary.created, "replaced": summary.replaced });
-        let audit = ChangeRecord {
-            action: AuditAction::ImportZnodes,
-            reason,
-            path: first.clone(),
-            details,
-            undoes: None,
-            counters,
-            needs_undo: false,
-            clears: None,
-        };
-        let submitted = self.submit_writes(cx, name, &first, session, writes, audit).await?;
-        Ok(submitted.map(|applied| ImportSummary {
-            audit_number: Some(applied.number),
-            counters_behind: applied.counters_behind,
-            ..summary
-        }))
-    }
-
-    /// Returns whether an ACL depends on an entry that has a password in place of a digest.
-    ///
-    /// An export may contain such entries without needing them, left over from a mistake.
-    fn relies_on_password(&self, name: &EnsembleName, session: &Session, acl: &[Acl]) -> bool {
-        Acl::is_administered_by_password(acl)
-            || (acl.iter().any(Acl::has_invalid_digest) && self.locks_out(name, session, acl))
     }
 
     /// Advances the counters of znodes that earlier imports created. Their children must already

@@ -1,8 +1,6 @@
 //! Gives written znodes the versions that ClickHouse and Kafka depend on. A client can only raise a
 //! version, by one with each write.
 
-use std::collections::BTreeMap;
-
 use menagerie_core::error::Result;
 use menagerie_model::znodes::{
     ZnodePath,
@@ -17,6 +15,7 @@ use menagerie_zookeeper::{
     znodes::{ReadError, ReadOutcome, Write},
 };
 
+use super::Record;
 use super::change::blocked;
 use crate::boxed;
 
@@ -35,35 +34,10 @@ pub struct NeededVersion<'a> {
     pub is_reachable: bool,
 }
 
-/// Adds the versions that ClickHouse's replicas among the writes expect, because older files and
-/// those of other tools have none.
-pub fn complete(writes: &mut [Write]) {
-    let expected = find_expected(writes.iter().filter_map(|write| match write {
-        Write::Create { path, data, .. } | Write::Set { path, data, .. } => {
-            Some((path, data.as_deref()))
-        }
-        _ => None,
-    }));
-    for write in writes {
-        if let Write::Create { path, final_version, .. } | Write::Set { path, final_version, .. } =
-            write
-        {
-            *final_version = (*final_version).max(expected.get(&*path).copied());
-        }
-    }
-}
-
-/// Returns the highest version that the replicas among these znodes expect of each table's
-/// metadata.
-pub fn find_expected<'a>(
-    znodes: impl Iterator<Item = (&'a ZnodePath, Option<&'a [u8]>)>,
-) -> BTreeMap<ZnodePath, i32> {
-    let mut expected: BTreeMap<ZnodePath, i32> = BTreeMap::new();
-    for (metadata, version) in znodes.filter_map(|(path, data)| expected_version(path, data)) {
-        let highest = expected.entry(metadata).or_default();
-        *highest = version.max(*highest);
-    }
-    expected
+/// Returns the table whose version this record of a ClickHouse replica expects to be raised, and
+/// that version. Older files and those of other tools don't have it with the table.
+pub fn expected_by(record: &Record) -> Option<(ZnodePath, i32)> {
+    expected_version(&record.path, record.data.as_deref()).filter(|(_, version)| *version > 0)
 }
 
 /// Returns the highest version that the existing replicas of a table expect, or `None` if it has
@@ -91,10 +65,10 @@ pub async fn read_expected(
 }
 
 /// Returns the versions that the writes don't reach by themselves.
-pub fn list_needed(writes: &[Write]) -> Vec<NeededVersion<'_>> {
+pub fn list_needed<'a>(writes: impl IntoIterator<Item = &'a Write>) -> Vec<NeededVersion<'a>> {
     let mut needed = Vec::new();
     let mut budget = MAX_REQUEST_BYTES;
-    for (index, write) in writes.iter().enumerate() {
+    for (index, write) in writes.into_iter().enumerate() {
         let Some(version) = write.final_version() else { continue };
         let written =
             if let Write::Set { version, .. } = write { version.saturating_add(1) } else { 0 };
@@ -113,10 +87,20 @@ pub fn list_needed(writes: &[Write]) -> Vec<NeededVersion<'_>> {
 }
 
 /// Fails if a version is out of reach.
-pub fn check(writes: &[Write]) -> Result<()> {
+pub fn check<'a>(writes: impl IntoIterator<Item = &'a Write>) -> Result<()> {
     match list_needed(writes).into_iter().find(|needed| !needed.is_reachable) {
         Some(NeededVersion { path, version, .. }) => {
             Err(blocked(path, ZnodeBlocker::LosesVersion { version }))
+        }
+        None => Ok(()),
+    }
+}
+
+/// Like [`check`], for znodes whose writes came earlier.
+pub fn check_expected(versions: &[(ZnodePath, i32)]) -> Result<()> {
+    match versions.iter().find(|(_, version)| *version > MAX_VERSION) {
+        Some((path, version)) => {
+            Err(blocked(path, ZnodeBlocker::LosesVersion { version: *version }))
         }
         None => Ok(()),
     }

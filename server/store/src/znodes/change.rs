@@ -1,15 +1,19 @@
 //! Znode changes and their undo data. The actor and the outcome are in the audit log.
 
 use menagerie_model::{
-    EnsembleName, Timestamp, Uid,
+    EnsembleName, OperationId, Timestamp, Uid,
     audit::{AuditAction, AuditResult, znode_change::ZnodeChangeRecord},
     znodes::ZnodePath,
 };
+use sqlx::types::Uuid;
 
-use crate::{AuditIntent, Error, Result, Store, audit::append_intent, error::run_query};
+use crate::{
+    AuditIntent, Error, Result, Store, audit::append_intent, error::run_query,
+    operations::parse_uuid,
+};
 
 /// How long a change can be undone.
-const UNDO_RETENTION_MS: i64 = 30 * 86_400_000;
+pub(super) const UNDO_RETENTION_MS: i64 = 30 * 86_400_000;
 
 /// The data needed to undo a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,6 +22,8 @@ pub struct Undo {
     pub path: ZnodePath,
     /// The writes that undo the change, as JSON; `None` if they weren't retained.
     pub writes: Option<String>,
+    /// The spool that holds the undo instead, if the change ran as an operation.
+    pub spool: Option<Uuid>,
     /// Whether the change has already been undone.
     pub is_undone: bool,
     /// When the change, or a part of it, was completed; `None` if it failed or never ended.
@@ -38,8 +44,6 @@ pub struct Incarnation {
 
 impl Store {
     /// Records a change and its undo data before the change is applied. Returns its audit number.
-    ///
-    /// `first_part` is the number of the first part of a delete that this change continues.
     pub async fn begin_znode_change(
         &self,
         intent: &AuditIntent,
@@ -47,15 +51,14 @@ impl Store {
         uid: &Uid,
         path: &ZnodePath,
         undo: Option<&str>,
-        first_part: Option<i64>,
     ) -> Result<i64> {
         run_query("record a znode change", async {
             let mut tx = self.begin().await?;
             let number = append_intent(&mut tx, intent).await?;
             let query = sqlx::query!(
                 "insert into znode_change (number, cluster, namespace, ensemble, path, at, undo,
-                   ensemble_uid, first_part)
-                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
+                   ensemble_uid)
+                 values ($1, $2, $3, $4, $5, $6, $7, $8)",
                 number,
                 name.cluster,
                 name.namespace,
@@ -64,13 +67,36 @@ impl Store {
                 intent.at.to_datetime(),
                 undo,
                 uid.as_str(),
-                first_part,
             );
             query.execute(&mut *tx).await?;
             tx.commit().await?;
             Ok(number)
         })
         .await
+    }
+
+    /// Lists an operation among the changes of its znodes, before its first write. Returns its audit
+    /// number. `undo` is the spool that holds its undo.
+    pub async fn list_operation_as_change(
+        &self,
+        id: &OperationId,
+        uid: &Uid,
+        path: &ZnodePath,
+        undo: Option<Uuid>,
+    ) -> Result<i64> {
+        let query = sqlx::query_scalar!(
+            "insert into znode_change
+                 (number, cluster, namespace, ensemble, path, at, ensemble_uid, undo_spool, is_part)
+             select e.number, o.cluster, o.namespace, o.ensemble, $3, e.at, $2, $4, true
+             from operation o join audit_event e on e.operation = o.id and e.kind = 'intent'
+             where o.id = $1 order by e.number limit 1
+             on conflict (number) do update set undo_spool = $4 returning number",
+            parse_uuid(id),
+            uid.as_str(),
+            path.as_str(),
+            undo,
+        );
+        run_query("record a znode change", query.fetch_one(&self.pool)).await
     }
 
     /// Saves undo data that is known only after the change, because the change created znodes.
@@ -117,8 +143,8 @@ impl Store {
         Ok(())
     }
 
-    /// Returns the numbers of all parts of the delete that a change belongs to, newest first. Any
-    /// other change is its own only part.
+    /// Returns the numbers of all parts of a delete that an earlier release has made in parts,
+    /// newest first. Any other change is its own only part.
     pub async fn znode_change_parts(&self, number: i64) -> Result<Vec<i64>> {
         let query = sqlx::query_scalar!(
             "select p.number from znode_change c
@@ -137,7 +163,7 @@ impl Store {
         number: i64,
     ) -> Result<Option<Undo>> {
         let row = sqlx::query!(
-            r#"select c.path, c.undo, c.undone_by, c.is_uncertain, i.action as "action!",
+            r#"select c.path, c.undo, c.undo_spool, c.undone_by, c.is_uncertain, i.action as "action!",
                  o.number as "outcome?",
                       case when o.result = 'done' or c.is_part then o.at end as "completed_at?"
                from znode_change c
@@ -158,6 +184,7 @@ impl Store {
             Ok(Undo {
                 path: parse_path(&row.path)?,
                 writes: row.undo,
+                spool: row.undo_spool,
                 is_undone: row.undone_by.is_some(),
                 completed_at: row.completed_at.map(Timestamp::from),
                 is_uncertain_delete: is_uncertain_delete(
@@ -183,7 +210,7 @@ impl Store {
         let rows = sqlx::query!(
             r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!",
                  coalesce(o.result, 'started') as "result!",
-                      c.undo is not null as "has_undo!", c.undone_by, c.is_part, c.is_uncertain,
+                      c.undo is not null or c.undo_spool is not null as "has_undo!", c.undone_by, c.is_part, c.is_uncertain,
                         o.number as "outcome?"
                from znode_change c
                  join audit_event i on i.number = c.number

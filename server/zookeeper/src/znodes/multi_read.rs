@@ -23,9 +23,9 @@ const READ_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_REQUEST_PATH_BYTES: usize = 512 << 10;
 /// The number of znodes per request if their sizes are unknown.
 const DEFAULT_BATCH_SIZE: usize = 32;
-/// The number of znodes that a bulk read of stats has in flight. It bounds the data that a wrong
+/// The number of znodes that a bulk read has in flight. It bounds the data that a wrong
 /// guess of their size can cost.
-const STATS_PER_ROUND: usize = 4 * DEFAULT_BATCH_SIZE;
+const READS_PER_ROUND: usize = 4 * DEFAULT_BATCH_SIZE;
 const MAX_SMALL_BYTES: u32 = 2_048;
 
 /// One read in a batch.
@@ -82,7 +82,7 @@ impl Session {
         mut map: impl FnMut(usize, ReadOutcome) -> Result<T, ReadError>,
     ) -> Result<Vec<T>, ReadError> {
         let mut results = Vec::with_capacity(paths.len());
-        for paths in paths.chunks(DEFAULT_BATCH_SIZE) {
+        for paths in paths.chunks(READS_PER_ROUND) {
             let reads: Vec<Read> = paths.iter().cloned().map(Read::Data).collect();
             for (path, reply) in paths.iter().zip(self.read_many(&reads, DEFAULT_BATCH_SIZE).await?)
             {
@@ -103,7 +103,7 @@ impl Session {
     pub async fn stats_in_bulk(&self, paths: &[ZnodePath]) -> Result<Vec<StatResult>, ReadError> {
         let mut stats = Vec::with_capacity(paths.len());
         let mut are_small = false;
-        for paths in paths.chunks(STATS_PER_ROUND) {
+        for paths in paths.chunks(READS_PER_ROUND) {
             let round = if are_small && self.supports_multi_read {
                 self.stats_with_data(paths).await?
             } else {

@@ -23,8 +23,8 @@ pub use self::clear::SkippedDelete;
 
 const WRITE_TIMEOUT: Duration = Duration::from_secs(15);
 /// The limits of one transaction, even if the ensemble accepts more.
-const MAX_TRANSACTION_BYTES: usize = 900_000;
-const MAX_TRANSACTION_WRITES: usize = 1_000;
+pub const MAX_TRANSACTION_BYTES: usize = 900_000;
+pub const MAX_TRANSACTION_WRITES: usize = 1_000;
 /// The overhead of each write in a transaction compared with a separate request, and the overhead
 /// of the transaction itself.
 const PER_WRITE_BYTES: usize = 1;
@@ -104,6 +104,30 @@ impl Write {
             | Write::Set { path, .. }
             | Write::Acl { path, .. }
             | Write::Delete { path, .. } => path,
+        }
+    }
+
+    /// Returns the data that this write sets, unless that is null.
+    pub fn data(&self) -> Option<&[u8]> {
+        match self {
+            Write::Create { data, .. } | Write::Set { data, .. } => data.as_deref(),
+            Write::Acl { .. } | Write::Delete { .. } => None,
+        }
+    }
+
+    /// Spares [`Session::write`] the comparison, for a caller that has just made it.
+    pub const fn forget_czxid(&mut self) {
+        if let Write::Set { czxid, .. } | Write::Acl { czxid, .. } | Write::Delete { czxid, .. } =
+            self
+        {
+            *czxid = None;
+        }
+    }
+
+    /// Has the znode raised to at least this version after the write.
+    pub fn raise_final_version(&mut self, version: i32) {
+        if let Write::Create { final_version, .. } | Write::Set { final_version, .. } = self {
+            *final_version = (*final_version).max(Some(version));
         }
     }
 

@@ -43,6 +43,13 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
             message!("{path} has no parent.", "{path} 没有父节点。"),
             text!("Create the parent first.", "请先创建父节点。"),
         ),
+        ZnodeBlocker::ParentAfterChild => advice(
+            message!(
+                "The file has {path} after a znode below it.",
+                "文件中 {path} 出现在其子孙节点之后。"
+            ),
+            text!("Put parents before their children.", "请把父节点放在子节点之前。"),
+        ),
         ZnodeBlocker::EphemeralParent => advice(
             message!("{path} can't be created.", "无法创建 {path}。"),
             text!(
@@ -164,8 +171,8 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         ),
         ZnodeBlocker::SecretNeedsKey => advice(
             message!(
-                "{path} is secret, so its data can't be stored with a request.",
-                "{path} 被配置为机密，其数据无法随申请保存。"
+                "{path} is secret, so its data can't be stored until it is written.",
+                "{path} 被配置为机密，其数据无法在写入之前暂存。"
             ),
             text!(
                 "Ask an administrator to configure an encryption key.",

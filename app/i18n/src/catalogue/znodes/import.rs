@@ -119,6 +119,10 @@ pub fn file_error(error: &ImportFileError) -> String {
             "Unknown format. Import an export of Menagerie, ZooNavigator, zk-shell or zkui.",
             "未知格式。请导入 Menagerie、ZooNavigator、zk-shell 或 zkui 导出的文件。"
         ),
+        ImportFileError::Expired => message!(
+            "The uploaded file is no longer kept. Upload it again.",
+            "上传的文件已不再保留。请重新上传。"
+        ),
         ImportFileError::Damaged => {
             message!(
                 "The file is cut off or damaged. Download or export it again.",

@@ -1,6 +1,6 @@
 //! Messages about invalid input for a change or an import of znodes.
 
-use menagerie_model::znodes::change::{MAX_KEPT_CHILDREN, MAX_ZNODES, ZnodeInputError};
+use menagerie_model::znodes::change::{MAX_KEPT_CHILDREN, ZnodeInputError};
 
 use super::super::problem::field::path_error;
 use crate::number::bytes;
@@ -31,10 +31,9 @@ pub fn describe_error(error: &ZnodeInputError) -> String {
             "Enter a number up to {MAX_KEPT_CHILDREN}.",
             "请输入不超过 {MAX_KEPT_CHILDREN} 的数字。"
         ),
-        ZnodeInputError::BatchSize => message!(
-            "Enter a number from 1 to {MAX_ZNODES}.",
-            "请输入 1 到 {MAX_ZNODES} 之间的数字。"
-        ),
+        ZnodeInputError::BatchSize => {
+            message!("Enter a number of at least 1.", "请输入不小于 1 的数字。")
+        }
         ZnodeInputError::Base64 => message!("Invalid base64.", "不是有效的 base64。"),
         ZnodeInputError::Acl { entry } => message!(
             "“{entry}” is not an ACL entry. Use scheme:id:permissions, e.g. world:anyone:cdrwa.",

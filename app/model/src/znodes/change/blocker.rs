@@ -20,6 +20,8 @@ pub enum ZnodeBlocker {
     /// The path already exists.
     Exists,
     NoParent,
+    /// A file has this znode after one of its descendants.
+    ParentAfterChild,
     /// The parent is ephemeral, so it can't have children.
     EphemeralParent,
     NotEmpty {
@@ -196,6 +198,8 @@ pub enum ImportFileError {
     Unknown,
     /// The file is truncated or corrupt.
     Damaged,
+    /// The upload is gone, or belongs to another account or ensemble.
+    Expired,
     /// An export lacks its last znode.
     EndsEarly,
     /// A backup as it is stored with a key.

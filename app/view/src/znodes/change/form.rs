@@ -10,7 +10,7 @@ use menagerie_model::{
     kubernetes::quantity::Quantity,
     znodes::{
         Acl, ZnodePath,
-        change::{MAX_DATA_BYTES, MAX_ZNODES, QuotaLimit, QuotaLimits, ZnodeInputError, ZnodeMode},
+        change::{MAX_DATA_BYTES, QuotaLimit, QuotaLimits, ZnodeInputError, ZnodeMode},
     },
 };
 use serde::{Deserialize, Serialize};
@@ -236,8 +236,11 @@ impl ZnodeForm {
 
     /// Returns the maximum number of children to delete at once.
     pub fn batch_size(&self) -> Result<u32, InvalidInput> {
+        if self.batch.trim().is_empty() {
+            return Ok(u32::MAX);
+        }
         match parse_number(Field::Batch, &self.batch)? {
-            size @ 1..=MAX_ZNODES => Ok(size),
+            size @ 1.. => Ok(size),
             _ => Err((Field::Batch, FieldError::Znode(ZnodeInputError::BatchSize))),
         }
     }

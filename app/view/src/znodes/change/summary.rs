@@ -16,6 +16,8 @@ pub struct SubtreeSummary {
     pub first: Vec<ZnodePath>,
     /// The highest `czxid` in the subtree.
     pub newest: Option<Zxid>,
+    /// Whether the time ran out. Only `count` then covers the whole subtree, and `newest` is unknown.
+    pub is_partial: bool,
 }
 
 /// The identity of the znodes that were read before a change was requested. The change applies to

@@ -18,10 +18,8 @@ use tokio::time::Instant;
 
 use super::CheckedRestore;
 use crate::{
-    backups::{
-        BackupService,
-        file::{RecordReader, unreadable},
-    },
+    backups::{BackupService, file::RecordReader},
+    encrypted_files::unreadable,
     znodes::{Record, RestoreTarget, ZnodeService, is_client_znode, substitute_hidden_digests},
 };
 

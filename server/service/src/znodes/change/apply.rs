@@ -151,7 +151,7 @@ const fn is_lost(cause: &Cause) -> bool {
     )
 }
 
-async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> Error {
+pub async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> Error {
     let path = error.path.clone();
     let is_creation = writes
         .iter()

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use menagerie_model::znodes::change::MAX_DATA_BYTES;
 use menagerie_model::znodes::{
     Acl, Stat, ZnodePath,
     change::{NoUndo, ZnodeMode},
@@ -15,14 +16,8 @@ use menagerie_zookeeper::{
 use super::ZnodeAccessError;
 use crate::znodes::{join_limited, join_within_bytes};
 
-/// One undo holds this many writes, and `MAX_BYTES`.
-pub const MAX_WRITES: usize = 5_000;
-pub const MAX_BYTES: usize = 4 << 20;
-
-/// Returns whether a znode's data alone is more than an undo holds.
-pub const fn is_too_large(stat: &Stat) -> bool {
-    stat.data_length.unsigned_abs() as usize > MAX_BYTES
-}
+/// An undo that is stored with its change holds the largest znode. A job's has no such limit.
+pub const MAX_BYTES: usize = MAX_DATA_BYTES + (1 << 20);
 
 /// The undo step of each write.
 #[derive(Default)]
@@ -82,46 +77,12 @@ impl Inverse {
     }
 }
 
-/// Returns why one of these deletes couldn't be undone, even in a part of its own. Reads no data.
-pub(super) async fn find_obstacle(
-    session: &Session,
-    deletes: &[Write],
-) -> Result<Option<NoUndo>, ZnodeAccessError> {
-    for deletes in deletes.chunks(MAX_WRITES) {
-        let paths: Vec<ZnodePath> = deletes.iter().map(|delete| delete.path().clone()).collect();
-        let mut checks = Vec::new();
-        for (path, result) in paths.iter().zip(session.stats(&paths).await?) {
-            match result {
-                StatResult::Stat(stat) if stat.is_ephemeral() => {}
-                StatResult::Stat(stat) if is_too_large(&stat) => return Ok(Some(NoUndo::TooLarge)),
-                StatResult::Stat(_) | StatResult::Denied => checks.push(check_acl(session, path)),
-                StatResult::NotFound => {}
-            }
-        }
-        match join_limited(checks).await {
-            Err(ReadError::NoAuth) => return Ok(Some(NoUndo::Unreadable)),
-            checked => drop(checked?),
-        }
-    }
-    Ok(None)
-}
-
-async fn check_acl(session: &Session, path: &ZnodePath) -> Result<(), ReadError> {
-    match read_unmasked_acl(session, path).await {
-        Err(ReadError::NoNode) => Ok(()),
-        acl => acl.map(drop),
-    }
-}
-
 /// Reads the state needed to undo these writes, or returns why no undo can be stored. Checks sizes
 /// before reading any data.
 pub(crate) async fn build(
     session: &Session,
     writes: &[Write],
 ) -> Result<Result<Inverse, NoUndo>, ZnodeAccessError> {
-    if writes.len() > MAX_WRITES {
-        return Ok(Err(NoUndo::TooLarge));
-    }
     let overwritten =
         writes.iter().filter(|write| matches!(write, Write::Set { .. } | Write::Delete { .. }));
     let overwritten: Vec<ZnodePath> = overwritten.map(|write| write.path().clone()).collect();

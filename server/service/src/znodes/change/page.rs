@@ -30,6 +30,7 @@ use menagerie_zookeeper::{
     znodes::{ReadError, WalkEntry, Write},
 };
 
+use super::extent::Extent;
 use super::{
     super::{ZnodeAccessError, counters, parse_path},
     MAX_CHANGED_ZNODES,
@@ -37,9 +38,6 @@ use super::{
     diff, editor, inverse, prepare,
 };
 use crate::{boxed, znodes::ZnodeService};
-
-/// The maximum number of subtree paths in the preview.
-const MAX_PREVIEW_PATHS: usize = 20;
 
 impl ZnodeService {
     /// Loads the page. `refusal` is the error with which the submitted form was rejected.
@@ -57,7 +55,7 @@ impl ZnodeService {
         self.lookup.status_of(name)?;
         let read = || async {
             let session = self.sessions.session(cx, name, &path).await?;
-            self.load_change_page(name, &session, action, form.clone(), &path, refusal).await
+            self.load_change_page(cx, name, &session, action, form.clone(), &path, refusal).await
         };
         let page =
             self.retry_if_lost(name, read).await.map_err(|error| error.into_error(name, &path))?;
@@ -73,8 +71,10 @@ impl ZnodeService {
         })
     }
 
+    #[expect(clippy::too_many_arguments, reason = "they are those of the page, and its session")]
     async fn load_change_page(
         &self,
+        cx: &RequestContext,
         name: &EnsembleName,
         session: &Session,
         action: ZnodeAction,
@@ -83,50 +83,9 @@ impl ZnodeService {
         refusal: Option<&AppError>,
     ) -> Result<ZnodeChangePage, ZnodeAccessError> {
         let stat = session.stat(path).await?;
-        let affects_subtree = stat.num_children > 0
-            && matches!(
-                action,
-                ZnodeAction::Acl | ZnodeAction::Copy | ZnodeAction::Move | ZnodeAction::Delete
-            );
-        let mut tree = None;
-        let mut subtree_refusal = None;
-        if affects_subtree {
-            match prepare::read_tree(session, path, MAX_CHANGED_ZNODES).await {
-                // The znode's own ACL can be changed even if its subtree is too large or
-                // unreadable.
-                Err(error @ (ZnodeAccessError::Denied(_) | ZnodeAccessError::Blocked(..)))
-                    if action == ZnodeAction::Acl =>
-                {
-                    subtree_refusal = Some(Box::new(error.into_error(name, path).kind));
-                }
-                result => tree = Some(result?),
-            }
-        }
-        let subtree = tree.as_deref().map(summarize_subtree);
-        let znodes = tree.unwrap_or_else(|| {
-            vec![WalkEntry { path: path.clone(), stat: stat.clone(), data: None }]
-        });
-        let recreates = matches!(action, ZnodeAction::Copy | ZnodeAction::Move);
-        let counters_behind = if recreates { counters::lost_by_copy(&znodes) } else { Vec::new() };
-        let mut clear = None;
-        let mut no_undo = None;
-        if action != ZnodeAction::Clear {
-            no_undo = self.preview_undo(session, &placeholder_writes(action, &znodes)).await?;
-        } else if let Ok(filter) = form.clear_filter() {
-            let batch_size = form.batch_size().unwrap_or_else(|_| default_batch_size(&stat));
-            let selection = Selection {
-                parent: path,
-                filter: &filter,
-                newest: Some(stat.pzxid),
-                batch_size,
-                now: self.clock.now(),
-            };
-            let (preview, reason) = Box::pin(self.preview_clear(session, &selection)).await?;
-            clear = Some(preview);
-            no_undo = reason;
-            form.newest = stat.pzxid.to_string();
-            form.previewed_at = selection.now.ms().to_string();
-        }
+        let extent =
+            Box::pin(self.read_extent(cx, name, session, action, &stat, &mut form)).await?;
+        let Extent { subtree, subtree_refusal, clear, counters_behind, mut no_undo } = extent;
         if let Some(AppError::ZnodeBlocked { blocker: ZnodeBlocker::NoUndo(reason), .. }) = refusal
         {
             no_undo = Some(*reason);
@@ -216,45 +175,6 @@ impl ZnodeService {
     }
 }
 
-/// Returns writes that have the same undo as those of the change, whatever is typed into its form.
-fn placeholder_writes(action: ZnodeAction, znodes: &[WalkEntry]) -> Vec<Write> {
-    let each = |write: fn(ZnodePath) -> Write| {
-        znodes.iter().map(|znode| write(znode.path.clone())).collect::<Vec<_>>()
-    };
-    let create = |path| Write::create(path, None, Vec::new());
-    match action {
-        ZnodeAction::Create | ZnodeAction::Copy => each(create),
-        ZnodeAction::Write => each(|path| Write::Set {
-            path,
-            data: None,
-            version: 0,
-            czxid: None,
-            final_version: None,
-        }),
-        ZnodeAction::Acl => {
-            each(|path| Write::Acl { path, acl: Vec::new().into(), version: 0, czxid: None })
-        }
-        ZnodeAction::Move => [each(create), prepare::deletes(znodes)].concat(),
-        ZnodeAction::Delete => prepare::deletes(znodes),
-        ZnodeAction::Quota | ZnodeAction::Clear => Vec::new(),
-    }
-}
-
-/// Returns the size of the largest batch of plain children that is one change.
-fn default_batch_size(parent: &Stat) -> u32 {
-    parent.num_children.unsigned_abs().clamp(1, inverse::MAX_WRITES as u32)
-}
-
-fn summarize_subtree(znodes: &[WalkEntry]) -> SubtreeSummary {
-    SubtreeSummary {
-        count: znodes.len() as u64,
-        bytes: znodes.iter().map(|znode| u64::from(znode.stat.data_length.unsigned_abs())).sum(),
-        ephemeral: znodes.iter().filter(|znode| znode.stat.is_ephemeral()).count() as u64,
-        first: znodes.iter().take(MAX_PREVIEW_PATHS).map(|znode| znode.path.clone()).collect(),
-        newest: znodes.iter().map(|znode| znode.stat.czxid).max(),
-    }
-}
-
 /// Fills the form with the znode's current values.
 async fn fill(
     session: &Session,
@@ -293,9 +213,6 @@ async fn fill(
             form.hard_bytes = limit(QuotaLimit::HardBytes);
         }
         ZnodeAction::Copy | ZnodeAction::Move => form.to = path.to_string(),
-        ZnodeAction::Clear if form.batch.is_empty() => {
-            form.batch = default_batch_size(stat).to_string()
-        }
         ZnodeAction::Clear | ZnodeAction::Delete => {}
     }
     Ok(())

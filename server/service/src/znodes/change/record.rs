@@ -19,7 +19,10 @@ use menagerie_zookeeper::{
     znodes::{Counter, Write},
 };
 
-use super::{AppliedChange, ChangeRecord, blocked, clear, inverse::Inverse, parts::Part};
+use super::{
+    AppliedChange, ChangeRecord, blocked, clear,
+    inverse::{self, Inverse},
+};
 use crate::znodes::{ZnodeAccessError, ZnodeService, counters, versions};
 
 impl ZnodeService {
@@ -35,26 +38,7 @@ impl ZnodeService {
         writes: Vec<Write>,
         record: ChangeRecord<'_>,
     ) -> Result<AppliedChange> {
-        let part = self.check_size_and_undo(name, &session, &writes, &record).await?;
-        if part.len < writes.len() {
-            return self.delete_in_parts(cx, name, session, writes, record, part).await;
-        }
-        self.write_part(cx, name, session, writes, record, part.undo, None).await
-    }
-
-    /// Records and applies writes that have one undo. `first_part` is the number of the delete's
-    /// first part, if they continue one.
-    #[expect(clippy::too_many_arguments, reason = "the first five are those of every change")]
-    pub(super) async fn write_part(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        session: Session,
-        writes: Vec<Write>,
-        record: ChangeRecord<'_>,
-        undo: Result<Inverse, NoUndo>,
-        first_part: Option<i64>,
-    ) -> Result<AppliedChange> {
+        let undo = self.check_size_and_undo(name, &session, &writes, &record).await?;
         let mut no_undo = undo.as_ref().err().copied();
         let mut undo = undo.ok();
         // The undo of a change that creates znodes is stored once they are known.
@@ -71,7 +55,7 @@ impl ZnodeService {
         }
         let number = self
             .store
-            .begin_znode_change(&intent, name, &uid, &record.path, full_undo.as_deref(), first_part)
+            .begin_znode_change(&intent, name, &uid, &record.path, full_undo.as_deref())
             .await?;
         let service = self.clone();
         let actor = cx.clone();
@@ -169,7 +153,7 @@ impl ZnodeService {
             .await
     }
 
-    /// Returns the first part with its undo. Fails if a write is too large for the ensemble, or a
+    /// Returns the undo, or why there is none. Fails if a write is too large for the ensemble, or a
     /// promised undo can't be stored.
     pub(super) async fn check_size_and_undo(
         &self,
@@ -177,25 +161,28 @@ impl ZnodeService {
         session: &Session,
         writes: &[Write],
         record: &ChangeRecord<'_>,
-    ) -> Result<Part> {
-        self.check_sizes(name, session, writes)
-            .await
-            .map_err(|error| error.into_error(name, &record.path))?;
-        let part = self
-            .prepare_first_part(session, writes)
-            .await
-            .map_err(|error| error.into_error(name, &record.path))?;
-        part.require_undo(record)?;
-        Ok(part)
+    ) -> Result<Result<Inverse, NoUndo>> {
+        let to_error = |error: ZnodeAccessError| error.into_error(name, &record.path);
+        self.check_sizes(name, session, writes).await.map_err(to_error)?;
+        match self.read_undo(session, writes).await.map_err(to_error)? {
+            // Clients have deleted all of the children first, so nothing is lost.
+            undo @ Err(NoUndo::Ephemeral) if record.clears.is_some() => Ok(undo),
+            Err(reason) if record.needs_undo => {
+                Err(blocked(&record.path, ZnodeBlocker::NoUndo(reason)))
+            }
+            undo => Ok(undo),
+        }
     }
 
-    /// Returns why a change couldn't be undone.
-    pub(super) async fn preview_undo(
+    pub(super) async fn read_undo(
         &self,
         session: &Session,
         writes: &[Write],
-    ) -> Result<Option<NoUndo>, ZnodeAccessError> {
-        Ok(self.prepare_first_part(session, writes).await?.undo.err())
+    ) -> Result<Result<Inverse, NoUndo>, ZnodeAccessError> {
+        if writes.iter().any(|write| self.is_secret(write.path())) {
+            return Ok(Err(NoUndo::Secret));
+        }
+        inverse::build(session, writes).await
     }
 }
 

@@ -62,10 +62,9 @@ impl ZnodeService {
         name: &EnsembleName,
         selected: &ZnodePath,
         session: Session,
-        mut writes: Vec<Write>,
+        writes: Vec<Write>,
         record: ChangeRecord<'_>,
     ) -> Result<Submitted<AppliedChange>> {
-        versions::complete(&mut writes);
         // An undo may hold the only copy of the data, so it goes ahead and reports the version
         // afterwards.
         if record.undoes.is_none() {
@@ -96,7 +95,7 @@ impl ZnodeService {
         {
             return Err(blocked(secret.path(), ZnodeBlocker::SecretNeedsKey));
         }
-        let no_undo = self.check_size_and_undo(name, &session, &writes, &record).await?.undo.err();
+        let no_undo = self.check_size_and_undo(name, &session, &writes, &record).await?.err();
         let effect = Effect::Znodes(describe(selected, &writes, &record, |verb| {
             cx.rights().paths(verb, name)
         }));
@@ -259,7 +258,7 @@ fn find_conflict(write: &Write, stat: &Stat, deleted_children: i32) -> Option<Zn
 }
 
 /// Returns the verb that a write needs, and where. A quota belongs to the znode that it limits.
-pub(super) fn required_verb(write: &Write) -> (Verb, ZnodePath) {
+pub fn required_verb(write: &Write) -> (Verb, ZnodePath) {
     match quota::target_path(write.path()) {
         Some(owner) => (Verb::ZnodeWrite, owner),
         None if matches!(write, Write::Delete { .. }) => (Verb::ZnodeDelete, write.path().clone()),

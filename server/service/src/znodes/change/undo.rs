@@ -1,6 +1,6 @@
 //! Undoes a change, provided that its znodes have not changed since.
 
-use std::collections::HashMap;
+use std::{collections::HashMap, time::Duration};
 
 use menagerie_core::{
     context::RequestContext,
@@ -23,8 +23,14 @@ use menagerie_zookeeper::{
 };
 use serde_json::json;
 
+use super::require_applied;
 use super::{AppliedChange, ChangeRecord, ZnodeAccessError, blocked, submit::required_verb};
-use crate::{admission::Admission, boxed, znodes::ZnodeService};
+use crate::{
+    admission::Admission,
+    boxed,
+    znodes::ZnodeService,
+    znodes::{Outcome, job::Submission},
+};
 
 /// How far the leader's clock may be ahead of Menagerie's.
 const CLOCK_SKEW_MS: i64 = 1_000;
@@ -32,15 +38,16 @@ const CLOCK_SKEW_MS: i64 = 1_000;
 impl ZnodeService {
     /// Restores the state before a completed change, or before the completed part of one.
     ///
-    /// A delete in parts is undone as a whole, the last part first because it has the parents. A
-    /// repeat continues an interrupted undo.
+    /// A repeat continues an interrupted undo. A delete that an earlier release has made in parts is
+    /// undone as a whole, the last part first because it has the parents.
     #[boxed]
     pub async fn undo_znode_change(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
         number: i64,
-    ) -> Result<Submitted<AppliedChange>> {
+        wait: Option<Duration>,
+    ) -> Result<Outcome<AppliedChange>> {
         cx.authorize(Verb::ZnodeRead, name)?;
         let parts = self.store.znode_change_parts(number).await?;
         let is_in_parts = parts.len() > 1;
@@ -50,13 +57,24 @@ impl ZnodeService {
             let incarnation = self.lookup.incarnation(&cx.rights(), name);
             let Some(undo) = self.store.find_undo(name, &incarnation, part).await? else { break };
             cx.authorize_at(Verb::ZnodeRead, name, &undo.path)?;
+            if let Some(spool) = undo.spool {
+                let superseded = || blocked(&undo.path, ZnodeBlocker::Superseded);
+                if undo.is_undone {
+                    return Err(superseded());
+                }
+                let job = self.undo_job(cx, name, number, spool).await?;
+                let outcome = self.submit_job(cx, name, job, Submission { reason: "", wait }).await;
+                return require_applied(outcome.map_err(as_superseded)?, superseded);
+            }
             let mut writes = self.parse_undo(part, &undo)?;
             if is_in_parts {
                 self.refuse_request(cx, name, &undo.path).await?;
                 counters.extend(writes.iter_mut().filter_map(take_counter));
             }
             match Box::pin(self.undo_part(cx, name, part, &undo, writes)).await? {
-                PartUndo::Submitted(submitted @ Submitted::Requested(_)) => return Ok(submitted),
+                PartUndo::Submitted(submitted @ Submitted::Requested(_)) => {
+                    return Ok(submitted.into());
+                }
                 PartUndo::Submitted(Submitted::Started(applied)) => result = Ok(applied),
                 PartUndo::Nothing(blocker) if result.is_err() => {
                     result = Err(blocked(&undo.path, blocker))
@@ -73,7 +91,7 @@ impl ZnodeService {
             applied.counters_behind =
                 self.advance_counters(name, &session, &counters, &mut budget).await;
         }
-        Ok(Submitted::Started(applied))
+        Ok(Outcome::Done(applied))
     }
 
     /// Fails if an undo would have to wait as a request, which holds only one part.

@@ -1,14 +1,16 @@
 //! Deletes many znodes while clients, such as a queue's consumers, are changing them.
 
-use futures::future::{join_all, try_join_all};
+use futures::future::join_all;
+use menagerie_model::znodes::ZnodePath;
 use tokio::time::timeout;
-use zookeeper_client::{Error, Stat};
+use zookeeper_client::Error;
 
 use super::{
     MAX_TRANSACTION_BYTES, MAX_TRANSACTION_WRITES, PER_TRANSACTION_BYTES, PER_WRITE_BYTES,
-    ReadError, WRITE_TIMEOUT, Write, WriteError, convert, map_error, write_transaction,
+    ReadError, WRITE_TIMEOUT, Write, WriteError, write_transaction,
 };
 use crate::session::Session;
+use crate::znodes::StatResult;
 
 /// A delete that wasn't applied.
 #[derive(Clone, Copy, Debug)]
@@ -93,26 +95,14 @@ impl Session {
         Ok(())
     }
 
-    /// Returns whether a child and everything below it are as these deletes expect them.
-    pub async fn is_branch_unchanged(&self, deletes: &[Write]) -> Result<bool, ReadError> {
-        let branches = [Branch { first_index: 0, deletes }];
-        let states = timeout(WRITE_TIMEOUT, self.compare_branches(&branches))
-            .await
-            .unwrap_or(Err(Error::Timeout));
-        Ok(states.map_err(map_error)? == [BranchState::Unchanged])
-    }
-
     async fn compare_branches(&self, branches: &[Branch<'_>]) -> Result<Vec<BranchState>, Error> {
         self.client.sync("/").await?;
-        let deletes: Vec<&Write> = branches.iter().flat_map(|branch| branch.deletes).collect();
-        let mut stats = Vec::with_capacity(deletes.len());
-        for deletes in deletes.chunks(MAX_TRANSACTION_WRITES) {
-            let requests: Vec<_> = deletes
-                .iter()
-                .map(|delete| self.client.check_stat(delete.path().as_str()))
-                .collect();
-            stats.extend(try_join_all(requests).await?);
-        }
+        let deletes = branches.iter().flat_map(|branch| branch.deletes);
+        let paths: Vec<ZnodePath> = deletes.map(|delete| delete.path().clone()).collect();
+        let stats = self.stats_in_bulk(&paths).await.map_err(|error| match error {
+            ReadError::NoResponse(Some(cause)) | ReadError::Other(cause) => cause,
+            _ => Error::Timeout,
+        })?;
         let mut rest = stats.as_slice();
         let mut states = Vec::new();
         for branch in branches {
@@ -161,18 +151,20 @@ enum BranchState {
     Gone,
 }
 
-fn branch_state(deletes: &[Write], stats: &[Option<Stat>]) -> BranchState {
-    let is_same = |(delete, stat): (&Write, &Option<Stat>)| match (delete, stat) {
-        (Write::Delete { version, czxid, .. }, Some(stat)) => {
-            stat.version == *version && *czxid == Some(convert::stat(stat).czxid)
+fn branch_state(deletes: &[Write], stats: &[StatResult]) -> BranchState {
+    let mut descendants = 0;
+    let mut is_same = true;
+    for (delete, stat) in deletes.iter().zip(stats) {
+        if let (Write::Delete { version, czxid, .. }, StatResult::Stat(stat)) = (delete, stat) {
+            descendants += stat.num_children.unsigned_abs() as usize;
+            is_same &= stat.version == *version && *czxid == Some(stat.czxid);
+        } else {
+            is_same = false;
         }
-        _ => false,
-    };
-    let descendants: usize =
-        stats.iter().flatten().map(|stat| stat.num_children.unsigned_abs() as usize).sum();
-    if matches!(stats.last(), Some(None)) {
+    }
+    if stats.last() == Some(&StatResult::NotFound) {
         BranchState::Gone
-    } else if descendants + 1 == deletes.len() && deletes.iter().zip(stats).all(is_same) {
+    } else if is_same && descendants + 1 == deletes.len() {
         BranchState::Unchanged
     } else {
         BranchState::Changed

@@ -15,6 +15,7 @@ use menagerie_model::{
 };
 use menagerie_view::backups::{past::PastQuery, restore::BringBackQuery};
 use serde_json::json;
+use tokio::sync::mpsc;
 use tokio::time::timeout;
 use tracing::{Instrument, warn};
 
@@ -22,7 +23,7 @@ use super::in_time;
 use crate::{
     backups::{
         BackupService, Download,
-        bring_back::SubtreeFile,
+        bring_back::{Records, Selection},
         exact::{
             blocking::{self, Size},
             point::read_error,
@@ -32,6 +33,9 @@ use crate::{
     input::time::parse_time,
     znodes::{ExportLines, Record, parse_path},
 };
+
+/// Each may have a megabyte.
+const QUEUED_RECORDS: usize = 16;
 
 impl BackupService {
     /// Streams a subtree as it was, in the format of an export. Leaves out ephemeral znodes and
@@ -106,15 +110,15 @@ impl BackupService {
         })
     }
 
-    /// Fills `file` with its znodes as they were at a time or a zxid. The caller has authorized and
+    /// Streams the selected znodes as they were at a time or a zxid. The caller has authorized and
     /// audited the read.
     pub(in crate::backups) async fn read_exact_znodes(
         &self,
         cx: &RequestContext,
         name: &EnsembleName,
         query: &BringBackQuery,
-        mut file: SubtreeFile,
-    ) -> Result<SubtreeFile> {
+        selection: Selection,
+    ) -> Result<Records> {
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let stored = match Zxid::parse_hex(&query.at.to_ascii_lowercase()) {
             Some(zxid) => {
@@ -128,25 +132,20 @@ impl BackupService {
         };
         let open = self.opener(&stored).await?;
         let permit = self.acquire_read(cx).await?;
+        let (sender, mut receiver) = mpsc::channel(QUEUED_RECORDS);
         let read = blocking::run(move |runtime| {
             let _permit = permit;
-            let selection = file.selection.clone();
-            let walked = open(&runtime).walk(
-                |path: &str| selection.contains(path),
-                |path, znode| {
-                    if let Some(record) = to_record(path, znode)? {
-                        file.push(&record);
-                    }
-                    if file.is_too_large() {
-                        Err(io::ErrorKind::FileTooLarge.into())
-                    } else {
-                        Ok(())
-                    }
-                },
-            );
-            if file.is_too_large() { Ok(file) } else { walked.map(|_| file) }
+            let send = |path: &str, znode: Znode| match to_record(path, znode)? {
+                Some(record) => sender.blocking_send(record).map_err(io::Error::other),
+                None => Ok(()),
+            };
+            open(&runtime).walk(|path: &str| selection.contains(path), send).map(drop)
         });
-        read.await.map_err(read_error)
+        // The stream ends only once the read has, so that its failure can't look like the end.
+        let records =
+            stream::poll_fn(move |task| receiver.poll_recv(task)).map(|record| Ok(vec![record]));
+        let end = stream::once(async { read.await.map(|()| Vec::new()).map_err(read_error) });
+        Ok(stream::select(records, end).boxed())
     }
 }
 

@@ -12,8 +12,9 @@ use crate::backups::{
     BackupService, blocked,
     choose::Moment,
     exact::{blocking, point::read_error},
-    file::{RecordReader, unreadable},
+    file::RecordReader,
 };
+use crate::encrypted_files::unreadable;
 
 /// A mistyped path would otherwise have every backup read.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(20);

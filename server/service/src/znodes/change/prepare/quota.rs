@@ -7,12 +7,10 @@ use menagerie_model::znodes::{
 use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, StatResult, Write, quota},
+    znodes::{Step, Walk},
 };
 
-use super::{ZnodeAccessError, check_version, tree::read_tree};
-
-/// The limit on quota znodes walked in search of a nested quota.
-const MAX_SEARCHED_ZNODES: usize = 10_000;
+use super::{ZnodeAccessError, check_version};
 
 /// Returns the writes that set these limits, or that remove the quota if `limits` is empty.
 pub(crate) async fn writes(
@@ -78,13 +76,17 @@ async fn find_overlapping_quota(
     if let Some(quota) = session.quota(&path.ancestry()).await? {
         return Ok(Some(quota.path));
     }
-    match read_tree(session, &quota::storage_path(path), MAX_SEARCHED_ZNODES).await {
-        Err(ZnodeAccessError::Read(ReadError::NoNode)) => Ok(None),
-        below => Ok(below?
-            .iter()
-            .find(|znode| quota::is_limits_record(&znode.path))
-            .and_then(|znode| quota::target_path(&znode.path))),
+    let mut walk = Walk::new(&quota::storage_path(path));
+    while let Some(step) = walk.next(session).await? {
+        match step {
+            Step::Denied(path) => return Err(ZnodeAccessError::Denied(path)),
+            Step::Found(znode) if quota::is_limits_record(&znode.path) => {
+                return Ok(quota::target_path(&znode.path));
+            }
+            Step::Found(_) => {}
+        }
     }
+    Ok(None)
 }
 
 fn create(path: ZnodePath, data: Vec<u8>) -> Write {

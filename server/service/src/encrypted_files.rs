@@ -1,4 +1,4 @@
-//! Writes and opens portable files in the archive. With a key, they are encrypted like exact
+//! Writes and opens portable backups and undo data in the archive. With a key, they are encrypted like exact
 //! backups.
 
 use std::{
@@ -9,61 +9,80 @@ use std::{
 use bytes::Bytes;
 use futures::{AsyncRead, AsyncReadExt, StreamExt, TryStreamExt, stream};
 use menagerie_backup::{ChunkDecryptor, Encryptor, Error as FileError, Keys};
-use menagerie_core::error::{Error, Result};
-use menagerie_integrations::archive::Content;
-use menagerie_model::backups::BackupBlocker;
+use menagerie_core::{
+    config::ExactBackupConfig,
+    error::{Error, Result},
+};
+use menagerie_integrations::archive::{Archive, Content};
+use menagerie_model::{backups::BackupBlocker, error::AppError};
+use secrecy::ExposeSecret;
 use tokio::task::spawn_blocking;
-
-use super::{BackupService, blocked, file::unreadable, read_keys};
 
 type Source = Box<dyn AsyncRead + Send + Unpin>;
 
-impl BackupService {
-    /// Returns whether [`Self::put_file`] encrypts.
-    pub(super) fn encrypts_files(&self) -> bool {
-        self.config.backup.exact.has_key()
-    }
+/// Reads the configured secrets.
+pub fn read_keys(config: &ExactBackupConfig) -> Result<Keys> {
+    let failed = || Error::internal("could not read `backup.exact.key`");
+    let Some(text) = config.read_key().map_err(|error| failed().with_source(error))? else {
+        return Ok(Keys::default());
+    };
+    Keys::parse(text.expose_secret())
+        .map_err(|problem| failed().with_source(format!("it {problem}")))
+}
 
-    /// Reads the keys anew, so that they rotate without a restart.
-    pub(super) async fn current_keys(&self) -> Result<Keys> {
-        let config = self.config.backup.exact.clone();
-        spawn_blocking(move || read_keys(&config))
-            .await
-            .map_err(|error| Error::internal("could not read the keys").with_source(error))?
-    }
+/// Reads the keys anew, so that they rotate without a restart.
+pub(crate) async fn current_keys(config: &ExactBackupConfig) -> Result<Keys> {
+    let config = config.clone();
+    spawn_blocking(move || read_keys(&config))
+        .await
+        .map_err(|error| Error::internal("could not read the keys").with_source(error))?
+}
 
+#[derive(Clone, Copy)]
+pub(crate) struct EncryptedFiles<'a> {
+    pub archive: &'a dyn Archive,
+    pub config: &'a ExactBackupConfig,
+}
+
+impl EncryptedFiles<'_> {
     /// Stores a file. Stores nothing if a configured key can't be read.
-    pub(super) async fn put_file(&self, key: &str, content: Content<'_>) -> Result<()> {
-        let keys = self.current_keys().await?;
-        let archive = self.archive()?;
+    pub async fn put(&self, key: &str, content: Content<'_>) -> Result<()> {
+        let keys = current_keys(self.config).await?;
         let content = encrypt(content, &keys).map_err(unwritable)?;
-        archive.put(key, content).await.map_err(unwritable)
+        self.archive.put(key, content).await.map_err(unwritable)
     }
 
     /// Returns a file's plain content. The caller says whether it is encrypted, so that a plain
     /// file can't be put in its place.
-    pub(super) async fn open_file(
-        &self,
-        key: &str,
-        is_encrypted: bool,
-    ) -> Result<Content<'static>> {
-        let content = self.archive()?.get(key).await.map_err(unreadable)?;
+    pub async fn open(&self, key: &str, is_encrypted: bool) -> Result<Content<'static>> {
+        let content = self.archive.get(key).await.map_err(unreadable)?;
         if !is_encrypted {
             return Ok(content);
         }
         let mut source: Source = Box::new(content.into_async_read());
         let mut header = [0; ChunkDecryptor::HEADER_BYTES];
         source.read_exact(&mut header).await.map_err(unreadable)?;
-        match ChunkDecryptor::new(&header, &self.current_keys().await?) {
+        match ChunkDecryptor::new(&header, &current_keys(self.config).await?) {
             Ok(decryptor) => Ok(decrypt(source, decryptor)),
-            Err(FileError::UnknownKey) => Err(blocked(BackupBlocker::UnknownKey)),
+            Err(FileError::UnknownKey) => Err(Error::new(
+                AppError::BackupBlocked { blocker: BackupBlocker::UnknownKey },
+                "could not find the key of a file",
+            )),
             Err(error) => Err(unreadable(io::Error::other(error))),
         }
     }
 }
 
+pub fn unreadable(error: io::Error) -> Error {
+    Error::new(
+        AppError::BackupBlocked { blocker: BackupBlocker::Unreadable },
+        "could not read the backup's file",
+    )
+    .with_source(error)
+}
+
 fn unwritable(error: io::Error) -> Error {
-    Error::internal("could not write the backup").with_source(error)
+    Error::internal("could not write to the backup store").with_source(error)
 }
 
 fn encrypt<'a>(content: Content<'a>, keys: &Keys) -> io::Result<Content<'a>> {

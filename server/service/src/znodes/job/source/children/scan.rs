@@ -10,15 +10,17 @@ use menagerie_model::{
 use menagerie_zookeeper::{
     name_list::NameRange,
     session::Session,
-    znodes::{ReadError, Step, Walk, WalkEntry, Write},
+    znodes::{ReadError, Step, Walk, WalkEntry},
 };
 use regex::Regex;
 
-use crate::{
-    boxed,
-    znodes::change::{MAX_CHANGED_ZNODES, inverse, prepare::MAX_PATH_BYTES},
-};
+use crate::{boxed, znodes::job::source::deletions::without_data};
 
+/// The limits of one child with everything below it, which is held in memory.
+const MAX_BRANCH_ZNODES: usize = 100_000;
+const MAX_BRANCH_PATH_BYTES: usize = 16 << 20;
+/// Further data of a branch is read again for its undo.
+const MAX_HELD_BYTES: usize = 1 << 20;
 /// The number of stats after which the search for the newest children gives way to the ensemble's
 /// own clients.
 const STATS_PER_ROUND: usize = 2_048;
@@ -169,11 +171,9 @@ impl Kept {
 #[derive(Default)]
 pub struct Branch {
     /// Parents first.
-    pub deletes: Vec<Write>,
-    pub path_bytes: usize,
+    pub znodes: Vec<WalkEntry>,
+    path_bytes: usize,
     pub data_bytes: usize,
-    /// Whether one of its znodes has more data than an undo holds.
-    pub is_too_large_to_undo: bool,
 }
 
 impl Branch {
@@ -181,18 +181,17 @@ impl Branch {
     fn with(mut self, step: Step, selector: &Selector<'_>) -> Option<Self> {
         let Step::Found(znode) = step else { return None };
         if !selector.allows(&znode.stat)
-            || self.deletes.len() >= MAX_CHANGED_ZNODES
-            || self.path_bytes >= MAX_PATH_BYTES
+            || self.znodes.len() >= MAX_BRANCH_ZNODES
+            || self.path_bytes >= MAX_BRANCH_PATH_BYTES
         {
             return None;
         }
         self.path_bytes += znode.path.as_str().len();
         self.data_bytes += znode.bytes().len();
-        self.is_too_large_to_undo |= inverse::is_too_large(&znode.stat);
-        self.deletes.push(Write::Delete {
-            path: znode.path,
-            version: znode.stat.version,
-            czxid: Some(znode.stat.czxid),
+        self.znodes.push(if self.data_bytes > MAX_HELD_BYTES {
+            without_data(znode)
+        } else {
+            znode
         });
         Some(self)
     }

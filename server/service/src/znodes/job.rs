@@ -1,0 +1,37 @@
+//! Changes to subtrees: a delete, a copy, a move, new ACLs, an import, and their undo.
+//!
+//! A [`Selection`] says what to change. A [`reader::Reader`] turns it into writes, a batch at a
+//! time. If they fit into one transaction, [`start`] applies them at once. Otherwise they become a
+//! *job*, which runs as an operation: [`run`] stores all writes with their undo in a [`spool`], and
+//! then has the [`writer`] apply them.
+//!
+//! # Invariants
+//!
+//! - Whatever refuses a job does so before its first write, unless a client changes a znode later.
+//! - No write is sent before its undo is stored, and none replaces a state that the undo lacks.
+//! - An undo covers only the writes that were, or may have been, applied.
+//! - Memory doesn't grow with the number of znodes.
+//! - Data below `znodes.secret` is in no undo, never in the backup store, and never stored in plain.
+
+mod change;
+mod compare;
+mod plan;
+mod reader;
+mod run;
+mod selection;
+mod source;
+mod spool;
+mod start;
+mod totals;
+mod upload;
+mod writer;
+
+pub(crate) use self::upload::Origin;
+pub(super) use self::{
+    plan::{SURVEY_TIMEOUT, Surveys},
+    selection::{Consent, ImportChoices, Job, Records, Selection, Shown},
+    source::{Kept, RecordReader},
+    start::{JobResult, Submission},
+    totals::Totals,
+};
+pub use self::{start::Outcome, upload::Upload};

@@ -1,0 +1,398 @@
+//! Compares records with the znodes that they are to become, and yields the writes that are
+//! needed. Imports, copies and moves all go through it.
+
+use std::{
+    collections::{HashMap, HashSet},
+    mem,
+    sync::Arc,
+};
+
+use menagerie_model::znodes::{
+    Acl, Stat, ZnodePath,
+    change::{MAX_COUNTER_STEPS, ZnodeBlocker, ZnodeMode},
+    versions::replicas_beside,
+};
+use menagerie_zookeeper::{
+    session::Session,
+    znodes::{ReadError, ReadOutcome, Write},
+};
+
+use super::{
+    change::{BATCH_BYTES, BATCH_ZNODES, Batch, Change, Condition, checksum},
+    source::Read,
+    totals::Totals,
+};
+use crate::znodes::{
+    Record, ZnodeAccessError, acl_bytes, change::require_unmasked, is_client_znode, versions,
+};
+
+/// The memory for the znodes that are known to exist, or to be created. One that is forgotten costs
+/// a read, and at worst a write that the writer leaves out.
+const MAX_KNOWN_BYTES: usize = 6 << 20;
+const BYTES_PER_KNOWN: usize = 100;
+/// The existing znodes that are read at once.
+const READ_AHEAD: usize = 256;
+
+/// What happens to a znode that exists.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Existing {
+    Refuse,
+    Keep,
+    Replace,
+}
+
+enum Known {
+    Exists,
+    /// `checksum` is that of its data, or `None` for a parent that no record has named.
+    Planned {
+        acl: Arc<[Acl]>,
+        checksum: Option<u32>,
+    },
+}
+
+/// A znode as a record meets it.
+enum Present {
+    Missing,
+    Same(Stat),
+    /// Its data is kept only if the record replaces it, and the batch has room.
+    Different {
+        stat: Stat,
+        data: Option<Option<Vec<u8>>>,
+    },
+}
+
+pub struct Comparer {
+    existing: Existing,
+    /// Records that wait, the next one last.
+    queue: Vec<Record>,
+    /// The znodes of the next of them.
+    read: HashMap<ZnodePath, Present>,
+    known: HashMap<ZnodePath, Known>,
+    known_bytes: usize,
+    /// Most znodes share it with the one before.
+    last_acl: Arc<[Acl]>,
+    /// The counters that are too high unless enough children follow, with the steps that they lack.
+    high_counters: HashMap<ZnodePath, u32>,
+    /// The metadata of ClickHouse tables that this job writes.
+    written_tables: HashSet<ZnodePath>,
+}
+
+impl Comparer {
+    pub fn new(existing: Existing) -> Self {
+        Self {
+            existing,
+            queue: Vec::new(),
+            read: HashMap::new(),
+            known: HashMap::new(),
+            known_bytes: 0,
+            last_acl: Arc::default(),
+            high_counters: HashMap::new(),
+            written_tables: HashSet::new(),
+        }
+    }
+
+    pub const fn needs_records(&self) -> bool {
+        self.queue.is_empty()
+    }
+
+    /// Takes the next records, parents first, once it needs them.
+    pub fn add(&mut self, mut records: Vec<Record>) {
+        records.reverse();
+        self.queue = records;
+    }
+
+    /// Notes the counters that have stayed too high, after the last record.
+    pub fn finish(&mut self, totals: &mut Totals) {
+        let behind = self.high_counters.drain().filter(|(_, steps)| *steps > MAX_COUNTER_STEPS);
+        let mut parents: Vec<ZnodePath> = behind.map(|(parent, _)| parent).collect();
+        parents.sort();
+        parents.into_iter().for_each(|parent| totals.add_counter_behind(parent));
+    }
+
+    /// Compares some of the records that wait.
+    pub async fn next(&mut self, session: &Session, totals: &mut Totals) -> Read<Batch> {
+        let mut batch = Batch::default();
+        let mut expected_versions = Vec::new();
+        let mut bytes = 0;
+        while batch.changes.len() < BATCH_ZNODES && bytes < BATCH_BYTES {
+            let Some(path) = self.queue.last().map(|record| &record.path) else { break };
+            let is_new = self.is_planned(path)
+                || path.parent().is_some_and(|parent| self.is_planned(&parent));
+            if !is_new && !self.read.contains_key(path) {
+                self.read = self.read_ahead(session).await?;
+            }
+            let Some(record) = self.queue.pop() else { break };
+            totals.read += 1;
+            let expected = versions::expected_by(&record);
+            let present = self.read.remove(&record.path).unwrap_or(Present::Missing);
+            let is_kept =
+                matches!(present, Present::Different { .. }) && self.existing != Existing::Replace;
+            expected_versions.extend(expected.filter(|_| !is_kept));
+            let earlier = batch.changes.len();
+            self.compare(session, record, present, &mut batch, totals).await?;
+            bytes += batch.changes[earlier..].iter().map(Change::bytes).sum::<usize>();
+        }
+        for (table, version) in expected_versions {
+            self.raise_table(session, table, version, &mut batch, totals).await?;
+        }
+        Ok(batch)
+    }
+
+    fn is_planned(&self, path: &ZnodePath) -> bool {
+        matches!(self.known.get(path), Some(Known::Planned { .. }))
+    }
+
+    /// Reads the znodes of the next records.
+    async fn read_ahead(&self, session: &Session) -> Read<HashMap<ZnodePath, Present>> {
+        // A repeated path is read again when its turn comes.
+        let mut seen = HashSet::new();
+        let next = self.queue.iter().rev().take(READ_AHEAD);
+        let records: Vec<&Record> = next.filter(|record| seen.insert(&record.path)).collect();
+        let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
+        let mut room = if self.existing == Existing::Replace { BATCH_BYTES } else { 0 };
+        let classify = |index: usize, outcome| {
+            let record: &Record = records[index];
+            Ok(match outcome {
+                ReadOutcome::Data(data, stat)
+                    if record.has_data(data.as_deref()) && !record.is_ahead_of(&stat) =>
+                {
+                    Some(Present::Same(stat))
+                }
+                ReadOutcome::Data(data, stat) => {
+                    let left = room.checked_sub(data.as_ref().map_or(0, Vec::len));
+                    room = left.unwrap_or(0);
+                    Some(Present::Different { stat, data: left.map(|_| data) })
+                }
+                ReadOutcome::NotFound | ReadOutcome::Children(_) => Some(Present::Missing),
+                ReadOutcome::Denied => None,
+            })
+        };
+        session.pause_if_busy().await?;
+        let states = session.read_each(&paths, classify).await?;
+        let mut read = HashMap::new();
+        for (path, present) in paths.into_iter().zip(states) {
+            match present {
+                Some(present) => drop(read.insert(path, present)),
+                None if self.existing == Existing::Refuse => {
+                    return Err(ZnodeAccessError::blocked(&path, ZnodeBlocker::Exists));
+                }
+                None => return Err(ZnodeAccessError::Denied(path)),
+            }
+        }
+        Ok(read)
+    }
+
+    async fn compare(
+        &mut self,
+        session: &Session,
+        record: Record,
+        present: Present,
+        batch: &mut Batch,
+        totals: &mut Totals,
+    ) -> Read<()> {
+        if let Some(Known::Planned { checksum: planned, .. }) = self.known.get(&record.path) {
+            match planned {
+                _ if record.keeps_data => totals.same += 1,
+                Some(planned) if *planned == checksum(record.data.as_deref()) => totals.same += 1,
+                Some(_) => totals.add_conflict(record.path),
+                // Its child came first, and the record's ACL would be lost.
+                None => {
+                    return Err(ZnodeAccessError::blocked(
+                        &record.path,
+                        ZnodeBlocker::ParentAfterChild,
+                    ));
+                }
+            }
+            return Ok(());
+        }
+        let stat = match &present {
+            Present::Missing => return self.create(session, record, batch, totals).await,
+            _ if self.existing == Existing::Refuse => {
+                return Err(ZnodeAccessError::blocked(&record.path, ZnodeBlocker::Exists));
+            }
+            Present::Same(stat) | Present::Different { stat, .. } => stat.clone(),
+        };
+        self.remember(&record.path, Known::Exists);
+        let Present::Different { data, .. } = present else {
+            totals.same += 1;
+            self.raise_counter(&record, &stat, batch, totals);
+            return Ok(());
+        };
+        totals.add_difference(
+            &record.path,
+            record.bytes().len(),
+            Some(stat.data_length.unsigned_abs() as usize),
+        );
+        // A client or an operator relies on these. Changing one takes its typed name.
+        if stat.is_ephemeral() || !is_client_znode(&record.path) {
+            totals.add_conflict(record.path);
+            return Ok(());
+        }
+        self.raise_counter(&record, &stat, batch, totals);
+        if self.existing == Existing::Keep {
+            totals.add_conflict(record.path);
+            return Ok(());
+        }
+        let (before, stat) = match data {
+            Some(data) => (data, stat),
+            None => session.data_and_stat(&record.path).await?,
+        };
+        self.note_table(&record.path);
+        totals.add_first(&record.path);
+        batch.changes.push(Change::set(record.path, record.data, record.version, before, &stat));
+        Ok(())
+    }
+
+    async fn create(
+        &mut self,
+        session: &Session,
+        record: Record,
+        batch: &mut Batch,
+        totals: &mut Totals,
+    ) -> Read<()> {
+        let Record { path, data, acl, sequence, version: final_version, .. } = record;
+        let acl = require_unmasked(&path, acl)?;
+        self.create_parents(session, &path, batch).await?;
+        totals.add_first(&path);
+        totals.add_difference(&path, data.as_ref().map_or(0, Vec::len), None);
+        self.note_counter(&path, sequence, totals);
+        self.note_table(&path);
+        if *self.last_acl != *acl {
+            self.known_bytes += acl_bytes(&acl);
+            self.last_acl = acl.as_slice().into();
+        }
+        let planned = Known::Planned {
+            acl: self.last_acl.clone(),
+            checksum: Some(checksum(data.as_deref())),
+        };
+        self.remember(&path, planned);
+        let sequence = (sequence > 0).then_some(sequence);
+        let write = Write::Create {
+            path,
+            data,
+            acl,
+            mode: ZnodeMode::Persistent,
+            ttl_s: None,
+            sequence,
+            final_version,
+        };
+        let condition = (self.existing != Existing::Refuse).then_some(Condition::IfMissing);
+        batch.changes.push(Change::create(write, condition));
+        Ok(())
+    }
+
+    /// Plans the ancestors that are missing. They get the ACL of the nearest one that isn't.
+    async fn create_parents(
+        &mut self,
+        session: &Session,
+        path: &ZnodePath,
+        batch: &mut Batch,
+    ) -> Read<()> {
+        let Some(parent) = path.parent() else { return Ok(()) };
+        if let Some(steps) = self.high_counters.get_mut(&parent) {
+            *steps = steps.saturating_sub(1);
+        }
+        if self.known.contains_key(&parent) {
+            return Ok(());
+        }
+        let mut missing = Vec::new();
+        let mut ancestor = parent;
+        let acl: Arc<[Acl]> = loop {
+            if let Some(Known::Planned { acl, .. }) = self.known.get(&ancestor) {
+                break acl.clone();
+            }
+            match session.acl(&ancestor).await {
+                Err(ReadError::NoNode) if let Some(above) = ancestor.parent() => {
+                    missing.push(mem::replace(&mut ancestor, above))
+                }
+                // Creating a child takes no right to read its parent.
+                Ok(_) | Err(ReadError::NoAuth) if missing.is_empty() => {
+                    self.remember(&ancestor, Known::Exists);
+                    return Ok(());
+                }
+                Err(ReadError::NoAuth) => return Err(ZnodeAccessError::Denied(ancestor)),
+                acl => break require_unmasked(&ancestor, acl?)?.into(),
+            }
+        };
+        for parent in missing.into_iter().rev() {
+            self.remember(&parent, Known::Planned { acl: acl.clone(), checksum: None });
+            let write = Write::create(parent, Some(Vec::new()), acl.to_vec());
+            batch.changes.push(Change::create(write, Some(Condition::MissingParent)));
+        }
+        Ok(())
+    }
+
+    fn remember(&mut self, path: &ZnodePath, known: Known) {
+        if self.known_bytes > MAX_KNOWN_BYTES {
+            // In the order of an export, no other znode gets another child.
+            self.known.retain(|ancestor, _| ancestor.contains(path));
+            self.known_bytes = 0;
+        }
+        self.known_bytes += BYTES_PER_KNOWN + path.as_str().len();
+        self.known.insert(path.clone(), known);
+    }
+
+    fn raise_counter(
+        &mut self,
+        record: &Record,
+        stat: &Stat,
+        batch: &mut Batch,
+        totals: &mut Totals,
+    ) {
+        let steps = record.sequence.saturating_sub(stat.next_sequence());
+        if steps > 0 {
+            self.note_counter(&record.path, steps, totals);
+            batch.counters.extend(record.counter());
+        }
+    }
+
+    fn note_counter(&mut self, parent: &ZnodePath, steps: u32, totals: &mut Totals) {
+        totals.counter_gap += u64::from(steps);
+        if steps > MAX_COUNTER_STEPS {
+            self.high_counters.insert(parent.clone(), steps);
+        }
+    }
+
+    fn note_table(&mut self, path: &ZnodePath) {
+        if replicas_beside(path).is_some() {
+            self.written_tables.insert(path.clone());
+        }
+    }
+
+    /// Gives a ClickHouse table the version that an imported replica expects.
+    async fn raise_table(
+        &mut self,
+        session: &Session,
+        path: ZnodePath,
+        version: i32,
+        batch: &mut Batch,
+        totals: &mut Totals,
+    ) -> Read<()> {
+        if self.written_tables.contains(&path) {
+            batch.versions.push((path, version));
+            return Ok(());
+        }
+        if totals.first_conflicts.contains(&path) {
+            return Ok(());
+        }
+        let (data, stat) = match session.data_and_stat(&path).await {
+            Err(ReadError::NoNode) => return Ok(()),
+            read => read?,
+        };
+        if stat.version >= version {
+            return Ok(());
+        }
+        // An import leaves version 0. A table with another one may be in use, as may one whose
+        // replicas agree with it.
+        let may_be_in_use =
+            stat.version > 0 || versions::read_expected(session, &path).await? == Some(0);
+        if may_be_in_use && self.existing != Existing::Replace {
+            totals.add_conflict(path);
+            return Ok(());
+        }
+        self.written_tables.insert(path.clone());
+        totals.raised_tables += 1;
+        batch.changes.push(Change::set(path, data.clone(), Some(version), data, &stat));
+        Ok(())
+    }
+}

@@ -1,0 +1,146 @@
+//! Imports the records of an upload or of a request.
+
+use std::collections::HashSet;
+
+use async_trait::async_trait;
+use menagerie_core::{
+    context::RequestContext,
+    error::{Error, Result},
+};
+use menagerie_model::{
+    EnsembleName, Verb,
+    form_field::{Field, FieldError},
+    znodes::{
+        ZnodePath,
+        change::{ImportFileError, ZnodeBlocker, ZnodeInputError},
+    },
+};
+use menagerie_store::PartKind;
+use menagerie_view::znodes::change::action::ZnodeAction;
+
+use super::{Read, Reading, Source};
+use crate::znodes::{
+    Record, ZnodeService,
+    change::{blocked, is_forbidden},
+    invalid,
+    job::{
+        ImportChoices, Records, Upload,
+        change::Batch,
+        compare::{Comparer, Existing},
+        upload::expired,
+    },
+    substitute_hidden_digests,
+};
+
+pub struct Import<'a> {
+    records: RecordReader<'a>,
+    comparer: Comparer,
+}
+
+/// Yields the records as they are to be written.
+pub struct RecordReader<'a> {
+    service: &'a ZnodeService,
+    cx: &'a RequestContext,
+    name: &'a EnsembleName,
+    records: &'a Records,
+    choices: &'a ImportChoices,
+    /// The selected znodes with their ancestors.
+    needed: Option<HashSet<ZnodePath>>,
+    first: Option<ZnodePath>,
+    next_part: u32,
+    parts: u32,
+    pub count: u64,
+}
+
+impl<'a> RecordReader<'a> {
+    pub async fn open(
+        service: &'a ZnodeService,
+        cx: &'a RequestContext,
+        name: &'a EnsembleName,
+        records: &'a Records,
+        choices: &'a ImportChoices,
+    ) -> Result<Self> {
+        let (parts, count) = match records {
+            Records::InMemory(records) => (1, records.len() as u64),
+            Records::Uploaded(id) => {
+                let upload =
+                    Upload::from_spool(service.store.find_spool(*id).await?.ok_or_else(expired)?)?;
+                (upload.parts, upload.znodes)
+            }
+        };
+        let needed =
+            choices.only.as_ref().map(|only| only.iter().flat_map(ZnodePath::ancestry).collect());
+        Ok(Self {
+            service,
+            cx,
+            name,
+            records,
+            choices,
+            needed,
+            first: None,
+            next_part: 0,
+            parts,
+            count,
+        })
+    }
+
+    pub async fn next(&mut self) -> Result<Option<Vec<Record>>> {
+        if self.next_part == self.parts {
+            return Ok(None);
+        }
+        let mut records = match self.records {
+            Records::InMemory(records) => records.to_vec(),
+            Records::Uploaded(id) => {
+                self.service.read_part(*id, PartKind::Records, self.next_part).await?
+            }
+        };
+        self.next_part += 1;
+        if let Some(to) = &self.choices.to {
+            for record in &mut records {
+                let first = self.first.get_or_insert_with(|| record.path.clone());
+                record.path = record.path.rebase(first, to).ok_or_else(|| outside(&record.path))?;
+            }
+        }
+        if let Some((needed, only)) = self.needed.as_ref().zip(self.choices.only.as_ref()) {
+            records.retain(|record| needed.contains(&record.path));
+            records.iter_mut().for_each(|record| record.keeps_data |= !only.contains(&record.path));
+        }
+        if let Some(record) =
+            records.iter().find(|record| is_forbidden(ZnodeAction::Write, &record.path))
+        {
+            return Err(blocked(&record.path, ZnodeBlocker::Reserved));
+        }
+        // A comparison tells something about a znode, so even one that stays needs the right.
+        for record in &records {
+            self.cx.authorize_at(Verb::ZnodeWrite, self.name, &record.path)?;
+        }
+        substitute_hidden_digests(&mut records, &self.choices.substitute)?;
+        Ok(Some(records))
+    }
+}
+
+impl<'a> Import<'a> {
+    pub fn new(records: RecordReader<'a>) -> Self {
+        let existing = if records.choices.replace { Existing::Replace } else { Existing::Keep };
+        Self { records, comparer: Comparer::new(existing) }
+    }
+}
+
+#[async_trait]
+impl Source for Import<'_> {
+    async fn next(&mut self, reading: &mut Reading) -> Read<Option<Batch>> {
+        if self.comparer.needs_records() {
+            let Some(records) = self.records.next().await? else {
+                self.comparer.finish(&mut reading.totals);
+                return Ok(None);
+            };
+            self.comparer.add(records);
+        }
+        self.comparer.next(&reading.session, &mut reading.totals).await.map(Some)
+    }
+}
+
+fn outside(path: &ZnodePath) -> Error {
+    let error = ImportFileError::Outside { path: path.as_str().chars().take(100).collect() };
+    invalid((Field::Data, FieldError::Znode(ZnodeInputError::File(error))))
+}
