@@ -130,7 +130,7 @@ pub struct Tenant {
     pub user: String,
     pub quota: TenantQuota,
     pub stage: TenantStage,
-    /// Why the last attempt at a change has failed. Another one follows.
+    /// Why the last attempt at a change has failed. Another one follows, unless it was aborted.
     pub failure: Option<TenantFailure>,
     pub created_at: Timestamp,
 }
@@ -173,6 +173,8 @@ pub enum TenantFailure {
     PathTaken,
     Secret,
     Backup,
+    /// A user has aborted the creation, or a deletion that can't be taken back.
+    Aborted,
 }
 
 /// A change that policies decide on.
@@ -255,6 +257,10 @@ pub enum TenantBlocker {
     /// On the members' release, a client can get around ACLs.
     AclsDontHold {
         version: String,
+    },
+    /// A step has failed. Its error may tell about the shared ensemble, so only the log has it.
+    StepFails {
+        failure: TenantFailure,
     },
 }
 

@@ -1,5 +1,5 @@
-//! Shows tenants, and keeps them in the fleet. [`change`] plans and records their changes, and
-//! [`provision`] makes them.
+//! Shows tenants, and keeps them in the fleet. [`change`] plans and records the operations that
+//! change them, and [`provision`] runs their steps.
 //!
 //! # Invariants
 //!
@@ -10,6 +10,7 @@
 //!   write.
 //! - The deletion or restore of a shared ensemble meets each tenant's policies, and saves it first.
 //!   Only an emergency skips that.
+//! - No tenant is stuck. A change that a restore ends is resumed, and a deletion replaces any other.
 
 mod change;
 mod check;
@@ -55,6 +56,7 @@ use crate::{
     znodes::ZnodeService,
 };
 
+pub(crate) use self::change::hide_client_names;
 pub use self::check::TenantCheck;
 
 /// Manages tenants, and the ensembles that they share.
@@ -129,10 +131,10 @@ impl TenantService {
         })
     }
 
-    /// Brings the fleet's tenants up to date, and returns those with a change to claim. Without
+    /// Brings the fleet's tenants up to date, and returns those with an interrupted change. Without
     /// Postgres, only their health changes.
     #[boxed]
-    pub async fn refresh_tenants(&self) -> Result<Vec<Uid>> {
+    pub async fn refresh_tenants(&self) -> Result<Vec<StoredTenant>> {
         let mut shown = self.shown.lock().await;
         let clusters: HashSet<String> = self.state.listed_clusters().into_iter().collect();
         let mut stored = match self.store.tenants(None).await {
@@ -154,13 +156,11 @@ impl TenantService {
             self.state.observe(self.to_observed(tenant), None, now);
         }
         self.lookup.set_tenants_listed(clusters);
-        let is_due = |stored: &&StoredTenant| {
-            stored.open_change.is_some() && stored.claimed_until.is_none_or(|until| until <= now)
-        };
-        Ok(stored.iter().filter(is_due).map(|stored| stored.tenant.uid.clone()).collect())
+        stored.retain(|stored| stored.is_interrupted);
+        Ok(stored)
     }
 
-    /// Completes when this replica has recorded or ended a change.
+    /// Completes when this replica has recorded the progress of a change.
     #[boxed]
     pub async fn changed(&self) {
         self.changed.notified().await;

@@ -55,7 +55,7 @@ use menagerie_model::Uid;
 pub use moves::{StoredMove, TargetMark};
 pub use operations::{
     BeginError, BeginOptions, ControlOutcome, Lease, Leaseholder, NewOperation, OperationList,
-    OperationOutcome, Progress, Room,
+    OperationOutcome, Progress, Room, SubjectWrite,
 };
 pub use requests::{
     Audience, AuditedNotice, NewRequest, Principal, RequestEffect, RequestError, RequestFilter,
@@ -64,7 +64,7 @@ pub use requests::{
 pub use self_service::onboarding::NamedAccount;
 pub use self_service::policy::{PolicyDeletion, PolicyEntry, UnreadablePolicy};
 use sqlx::PgPool;
-pub use tenants::{NewTenant, StoredSharing, StoredTenant, TenantRefusal, TenantUpdate};
+pub use tenants::{NewTenant, StoredSharing, StoredTenant, TenantUpdate, TenantWrite};
 pub use timeline::{PackedSeries, PathMinute, StoredState, TimelineRow};
 use tokio::sync::watch;
 pub use unreadable::UnreadableRows;

@@ -8,16 +8,20 @@ mod lease;
 mod list;
 mod lock;
 mod record;
+mod subject;
 
 pub use lease::Room;
 pub(crate) use lease::{is_held, parse_uuid};
 pub use list::OperationList;
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp,
+    error::AppError,
     operations::{ControlRequest, FailureReason, OperationState, StepRecord, StepState},
     plan::Plan,
     self_service::capacity::{CapacityClaim, CeilingExceeded},
 };
+pub use subject::SubjectWrite;
+pub(crate) use subject::{Written, refused};
 
 use super::{AuditedNotice, Error, Principal, StoredRequest};
 
@@ -46,6 +50,7 @@ pub struct BeginOptions {
     pub requester: Option<Principal>,
     /// The data operation that starts this one as one of its steps, and so isn't ended by it.
     pub parent: Option<OperationId>,
+    pub subject: Option<SubjectWrite>,
 }
 
 /// The reason why an operation wasn't created.
@@ -59,6 +64,9 @@ pub enum BeginError {
     /// Another replica started the request, or a person decided otherwise.
     #[error("the request has changed since it was read")]
     RequestChanged,
+    /// The row of its subject doesn't allow it.
+    #[error("its subject refuses it")]
+    Refused(Box<AppError>),
     /// The operation couldn't be stored.
     #[error(transparent)]
     Database(#[from] Error),

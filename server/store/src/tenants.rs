@@ -1,24 +1,26 @@
-//! Tenants, and the changes to them that a replica has yet to finish.
+//! Tenants, and how far their changes have got.
 //!
-//! A change is recorded with its audit row first. One replica at a time then claims the tenant, and
-//! the outcome closes that row.
+//! A change is recorded with its operation. Only the engine that holds that operation writes its
+//! progress.
 
 mod sharing;
 
 use menagerie_model::{
-    EnsembleName, Timestamp, Uid,
-    self_service::capacity::{CapacityClaim, CeilingExceeded},
+    EnsembleName, OperationId, Timestamp, Uid,
+    error::AppError,
+    self_service::capacity::CapacityClaim,
     tenants::{Tenant, TenantBlocker, TenantFailure, TenantQuota},
     znodes::ZnodePath,
 };
-use sqlx::PgConnection;
+use sqlx::{PgConnection, Postgres, postgres::PgArguments, query::Query};
 use uuid::Uuid;
 
 pub use self::sharing::StoredSharing;
 use super::{
-    AuditIntent, AuditOutcome, Error, Result, Store,
-    audit::{append_intent, append_outcome},
+    AuditOutcome, BeginError, Error, Leaseholder, Result, Store,
+    audit::append_outcome,
     error::run_query,
+    operations::{Written, is_held, parse_uuid, refused},
     self_service::capacity,
 };
 
@@ -30,28 +32,30 @@ pub struct StoredTenant {
     /// Whether a deletion deletes those znodes, and whether it has saved them.
     pub owns_znodes: bool,
     pub is_saved: bool,
-    /// The audit row of the unfinished change.
-    pub open_change: Option<i64>,
-    /// The end of a replica's claim, or of the pause after a failure.
-    pub claimed_until: Option<Timestamp>,
+    /// The operation of the unfinished change.
+    pub operation: Option<OperationId>,
+    /// Whether that change needs a new operation, because a restore or an upgrade has ended its own.
+    pub is_interrupted: bool,
 }
 
-pub struct NewTenant<'a> {
-    pub name: &'a EnsembleName,
-    pub uid: &'a Uid,
-    pub host_uid: &'a Uid,
-    pub chroot: &'a ZnodePath,
+/// What the beginning of an operation writes to its tenant.
+#[derive(Clone, Debug)]
+pub enum TenantWrite {
+    Create(Box<NewTenant>),
+    Update(Uid, TenantUpdate),
+}
+
+#[derive(Clone, Debug)]
+pub struct NewTenant {
+    pub name: EnsembleName,
+    pub uid: Uid,
+    pub host_uid: Uid,
+    pub chroot: ZnodePath,
     pub quota: TenantQuota,
     pub adopts: bool,
     /// The spare logins by their number, lowest first.
-    pub users: &'a [(u32, String)],
-    pub capacity: Option<&'a CapacityClaim>,
-}
-
-#[derive(Debug)]
-pub enum TenantRefusal {
-    Blocked(TenantBlocker),
-    Ceiling(CeilingExceeded),
+    pub users: Vec<(u32, String)>,
+    pub capacity: Option<CapacityClaim>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -62,6 +66,8 @@ pub enum TenantUpdate {
     },
     /// Writes again what the tenant should have.
     Refresh,
+    /// Continues an interrupted change.
+    Resume,
 }
 
 impl Store {
@@ -70,9 +76,12 @@ impl Store {
     /// Fails if one is unreadable. Its login would otherwise count as unused, and be removed.
     pub async fn tenants(&self, uid: Option<&Uid>) -> Result<Vec<StoredTenant>> {
         let query = sqlx::query!(
-            "select t.*, host.namespace as host_namespace, host.name as host_name
-             from tenant t join shared_ensemble host on host.uid = t.host_uid
-             where $1::text is null or t.uid = $1 order by t.cluster, t.namespace, t.name",
+            r#"select t.*, host.namespace as host_namespace, host.name as host_name,
+                 (t.earlier_change is not null or exists (
+                   select from operation o where o.id = t.operation and o.state = 'failed'
+                 )) as "is_interrupted!"
+               from tenant t join shared_ensemble host on host.uid = t.host_uid
+               where $1::text is null or t.uid = $1 order by t.cluster, t.namespace, t.name"#,
             uid.map(Uid::as_str),
         );
         let mut tenants = Vec::new();
@@ -101,264 +110,210 @@ impl Store {
                 adopts: row.adopts,
                 owns_znodes: row.owns_znodes,
                 is_saved: row.is_saved,
-                open_change: row.open_change,
-                claimed_until: row.claimed_until.map(Into::into),
+                operation: row.operation.map(|id| OperationId(id.to_string())),
+                is_interrupted: row.is_interrupted,
             });
         }
         Ok(tenants)
     }
 
-    /// Records a tenant with the first unused login, and begins its creation.
-    pub async fn create_tenant(
-        &self,
-        new: &NewTenant<'_>,
-        intent: &AuditIntent,
-    ) -> Result<Result<(), TenantRefusal>> {
-        run_query("record a tenant", async {
-            let blocked = |blocker| Ok(Err(TenantRefusal::Blocked(blocker)));
-            let mut tx = self.begin().await?;
-            let host_uid = new.host_uid.as_str();
-            let next = sqlx::query_scalar!(
-                "select next_login from shared_ensemble where uid = $1 for update",
-                host_uid
-            )
-            .fetch_one(&mut *tx)
-            .await?;
-            let Some((number, user)) =
-                new.users.iter().find(|(number, _)| *number >= next.cast_unsigned())
-            else {
-                return blocked(TenantBlocker::NoSpareLogin);
-            };
-            let overlap = sqlx::query!(
-                "select uid from tenant
-                 where host_uid = $1
-                   and (starts_with(chroot || '/', $2 || '/')
-                     or starts_with($2 || '/', chroot || '/'))",
-                host_uid,
-                new.chroot.as_str(),
-            );
-            if overlap.fetch_optional(&mut *tx).await?.is_some() {
-                return blocked(TenantBlocker::PathTaken);
-            }
-            if let Some(claim) = new.capacity
-                && let Err(exceeded) = capacity::lock_and_admit(&mut tx, claim).await?
-            {
-                return Ok(Err(TenantRefusal::Ceiling(exceeded)));
-            }
-            let insert = sqlx::query!(
-                "insert into tenant (uid, cluster, namespace, name, host_uid, chroot, sasl_user,
-                   quota_znodes, quota_bytes, stage, adopts, created_at)
-                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, 'creating', $10, $11)
-                 on conflict do nothing",
-                new.uid.as_str(),
-                new.name.cluster,
-                new.name.namespace,
-                new.name.name,
-                host_uid,
-                new.chroot.as_str(),
-                user,
-                new.quota.znodes.cast_signed(),
-                new.quota.bytes.cast_signed(),
-                new.adopts,
-                intent.at.to_datetime(),
-            );
-            if insert.execute(&mut *tx).await?.rows_affected() == 0 {
-                return blocked(TenantBlocker::NameTaken);
-            }
-            sqlx::query!(
-                "update shared_ensemble set next_login = $2 where uid = $1",
-                host_uid,
-                number.cast_signed() + 1
-            )
-            .execute(&mut *tx)
-            .await?;
-            open_change(&mut tx, new.uid, intent).await?;
-            tx.commit().await.map(Ok)
-        })
-        .await
-    }
-
-    /// Begins a change, which replaces an unfinished one. Returns `false` if the tenant's stage
-    /// doesn't allow it.
-    pub async fn update_tenant(
-        &self,
-        uid: &Uid,
-        update: TenantUpdate,
-        intent: &AuditIntent,
-    ) -> Result<bool> {
-        run_query("change a tenant", async {
-            let mut tx = self.begin().await?;
-            let replaced = match update {
-                TenantUpdate::Resize(quota) => {
-                    sqlx::query_scalar!(
-                        "update tenant set quota_znodes = $2, quota_bytes = $3
-                         where uid = $1 and stage = 'ready' returning open_change",
-                        uid.as_str(),
-                        quota.znodes.cast_signed(),
-                        quota.bytes.cast_signed(),
-                    )
-                    .fetch_optional(&mut *tx)
-                    .await?
-                }
-                TenantUpdate::Delete { keeps_znodes } => {
-                    sqlx::query_scalar!(
-                        "update tenant set stage = 'deleting', owns_znodes = owns_znodes and not $2
-                         where uid = $1 returning open_change",
-                        uid.as_str(),
-                        keeps_znodes,
-                    )
-                    .fetch_optional(&mut *tx)
-                    .await?
-                }
-                TenantUpdate::Refresh => {
-                    sqlx::query_scalar!(
-                        "select open_change from tenant where uid = $1 and \
-                         open_change is null for update",
-                        uid.as_str()
-                    )
-                    .fetch_optional(&mut *tx)
-                    .await?
-                }
-            };
-            let Some(replaced) = replaced else { return Ok(false) };
-            if let Some(number) = replaced {
-                append_outcome(&mut tx, number, &AuditOutcome::failed(intent.at, "aborted"))
-                    .await?;
-            }
-            open_change(&mut tx, uid, intent).await?;
-            tx.commit().await.map(|()| true)
-        })
-        .await
-    }
-
-    /// Claims a tenant that has an unfinished change. Returns `None` if another replica has it, or
-    /// a failure's pause lasts.
-    pub async fn claim_tenant(
-        &self,
-        uid: &Uid,
-        claim: Uuid,
-        now: Timestamp,
-        until: Timestamp,
-    ) -> Result<Option<StoredTenant>> {
-        let query = sqlx::query!(
-            "update tenant set claim = $2, claimed_until = $4
-             where uid = $1 and open_change is not null
-               and (claimed_until is null or claimed_until <= $3)",
-            uid.as_str(),
-            claim,
-            now.to_datetime(),
-            until.to_datetime(),
-        );
-        if run_query("claim a tenant", query.execute(&self.pool)).await?.rows_affected() == 0 {
-            return Ok(None);
-        }
-        Ok(self.tenants(Some(uid)).await?.pop())
-    }
-
-    /// Extends a claim. Returns `false` if it has been taken over, or the change has been replaced.
-    pub async fn renew_tenant_claim(
-        &self,
-        claim: Uuid,
-        change: i64,
-        until: Timestamp,
-    ) -> Result<bool> {
-        let query = sqlx::query!(
-            "update tenant set claimed_until = $3 where claim = $1 and open_change = $2",
-            claim,
-            change,
-            until.to_datetime()
-        );
-        Ok(run_query("renew the claim of a tenant", query.execute(&self.pool))
-            .await?
-            .rows_affected()
-            > 0)
-    }
-
     /// Notes that a creation has made the znodes the tenant's, or that a deletion has saved them.
-    /// Returns `false` as a renewal does.
-    pub async fn advance_tenant(&self, claim: Uuid, change: i64) -> Result<bool> {
+    ///
+    /// Like the writes below, returns `false` if the engine no longer holds the tenant's operation.
+    pub async fn advance_tenant(&self, lease: &Leaseholder) -> Result<bool> {
         let query = sqlx::query!(
             "update tenant set owns_znodes = true, is_saved = stage = 'deleting'
-             where claim = $1 and open_change = $2",
-            claim,
-            change,
+             where operation = $1",
+            parse_uuid(&lease.operation),
         );
-        Ok(run_query("save the progress of a tenant", query.execute(&self.pool))
-            .await?
-            .rows_affected()
-            > 0)
+        self.write_tenant(lease, query).await
     }
 
-    /// Ends a claim whose change isn't finished. A change that has replaced it gets neither the
-    /// failure nor the pause.
-    pub async fn release_tenant(
+    pub async fn set_tenant_failure(
         &self,
-        claim: Uuid,
-        change: i64,
+        lease: &Leaseholder,
         failure: Option<TenantFailure>,
-        retry_at: Timestamp,
-    ) -> Result<()> {
+    ) -> Result<bool> {
         let query = sqlx::query!(
-            "update tenant set claim = null, failure = case when open_change = $2 then $3 end,
-                               claimed_until = case when open_change = $2 then $4::timestamptz end
-             where claim = $1",
-            claim,
-            change,
+            "update tenant set failure = $2 where operation = $1",
+            parse_uuid(&lease.operation),
             failure.map(<&str>::from),
-            retry_at.to_datetime(),
         );
-        run_query("release a tenant", query.execute(&self.pool)).await?;
-        Ok(())
+        self.write_tenant(lease, query).await
     }
 
-    /// Ends a change with its audit row, and removes a deleted tenant. Returns `false` as a renewal
-    /// does.
-    pub async fn finish_tenant_change(
+    /// Makes the tenant ready, or removes a deleted one.
+    pub async fn finish_tenant_change(&self, lease: &Leaseholder) -> Result<bool> {
+        let id = parse_uuid(&lease.operation);
+        let update = sqlx::query!(
+            "update tenant set stage = 'ready', operation = null, failure = null
+             where operation = $1 and stage <> 'deleting'",
+            id,
+        );
+        let delete =
+            sqlx::query!("delete from tenant where operation = $1 and stage = 'deleting'", id);
+        Ok(self.write_tenant(lease, update).await? || self.write_tenant(lease, delete).await?)
+    }
+
+    /// Ends an aborted change. The tenant is either ready again, or marked as half-made.
+    pub async fn abandon_tenant_change(
         &self,
-        claim: Uuid,
-        change: i64,
-        now: Timestamp,
+        lease: &Leaseholder,
+        is_ready: bool,
+        quota: TenantQuota,
     ) -> Result<bool> {
-        run_query("finish the change of a tenant", async {
+        let query = sqlx::query!(
+            "update tenant
+             set operation = null, stage = case when $2 then 'ready' else stage end,
+               failure = case when not $2 then 'aborted' end, quota_znodes = $3, quota_bytes = $4
+             where operation = $1",
+            parse_uuid(&lease.operation),
+            is_ready,
+            quota.znodes.cast_signed(),
+            quota.bytes.cast_signed(),
+        );
+        self.write_tenant(lease, query).await
+    }
+
+    async fn write_tenant(
+        &self,
+        lease: &Leaseholder,
+        query: Query<'_, Postgres, PgArguments>,
+    ) -> Result<bool> {
+        run_query("save the progress of a tenant", async {
             let mut tx = self.begin().await?;
-            let delete = sqlx::query!(
-                "delete from tenant where claim = $1 and open_change = $2 and stage = 'deleting'",
-                claim,
-                change
-            );
-            let update = sqlx::query!(
-                "update tenant
-                 set stage = 'ready', open_change = null, failure = null, claim = null,
-                   claimed_until = null
-                 where claim = $1 and open_change = $2",
-                claim,
-                change,
-            );
-            if delete.execute(&mut *tx).await?.rows_affected()
-                + update.execute(&mut *tx).await?.rows_affected()
-                == 0
-            {
+            if !is_held(&mut tx, lease).await? {
                 return Ok(false);
             }
-            append_outcome(&mut tx, change, &AuditOutcome::done(now)).await?;
-            tx.commit().await.map(|()| true)
+            let is_written = query.execute(&mut *tx).await?.rows_affected() > 0;
+            tx.commit().await.map(|()| is_written)
         })
         .await
     }
 }
 
-/// Audits a change, and makes it the tenant's open one. That ends the pause after a failure, but
-/// not a replica's claim.
-async fn open_change(tx: &mut PgConnection, uid: &Uid, intent: &AuditIntent) -> sqlx::Result<()> {
-    let number = append_intent(tx, intent).await?;
-    let update = sqlx::query!(
-        "update tenant
-         set open_change = $2, failure = null, claimed_until = case when claim is not null
-           then claimed_until end where uid = $1",
-        uid.as_str(),
-        number,
+impl TenantWrite {
+    pub(crate) async fn apply(&self, tx: &mut PgConnection, id: Uuid, now: Timestamp) -> Written {
+        match self {
+            Self::Create(new) => create(tx, new, id, now).await,
+            Self::Update(uid, update) => begin_change(tx, uid, *update, id, now).await,
+        }
+    }
+}
+
+/// Records a tenant with the first unused login.
+async fn create(
+    tx: &mut PgConnection,
+    new: &NewTenant,
+    operation: Uuid,
+    now: Timestamp,
+) -> Written {
+    let host_uid = new.host_uid.as_str();
+    let next = sqlx::query_scalar!(
+        "select next_login from shared_ensemble where uid = $1 for update",
+        host_uid
+    )
+    .fetch_one(&mut *tx)
+    .await?;
+    let Some((number, user)) = new.users.iter().find(|(number, _)| *number >= next.cast_unsigned())
+    else {
+        return blocked(TenantBlocker::NoSpareLogin);
+    };
+    let overlap = sqlx::query!(
+        "select uid from tenant
+         where host_uid = $1
+           and (starts_with(chroot || '/', $2 || '/') or starts_with($2 || '/', chroot || '/'))",
+        host_uid,
+        new.chroot.as_str(),
     );
-    update.execute(tx).await.map(drop)
+    if overlap.fetch_optional(&mut *tx).await?.is_some() {
+        return blocked(TenantBlocker::PathTaken);
+    }
+    if let Some(claim) = &new.capacity
+        && let Err(exceeded) = capacity::lock_and_admit(tx, claim).await?
+    {
+        return Ok(Err(BeginError::Ceiling(Box::new(exceeded))));
+    }
+    let insert = sqlx::query!(
+        "insert into tenant (uid, cluster, namespace, name, host_uid, chroot, sasl_user,
+           quota_znodes, quota_bytes, stage, adopts, created_at, operation)
+         values ($1, $2, $3, $4, $5, $6, $7, $8, $9, 'creating', $10, $11, $12)
+         on conflict do nothing",
+        new.uid.as_str(),
+        new.name.cluster,
+        new.name.namespace,
+        new.name.name,
+        host_uid,
+        new.chroot.as_str(),
+        user,
+        new.quota.znodes.cast_signed(),
+        new.quota.bytes.cast_signed(),
+        new.adopts,
+        now.to_datetime(),
+        operation,
+    );
+    if insert.execute(&mut *tx).await?.rows_affected() == 0 {
+        return blocked(TenantBlocker::NameTaken);
+    }
+    let use_up = sqlx::query!(
+        "update shared_ensemble set next_login = $2 where uid = $1",
+        host_uid,
+        number.cast_signed() + 1
+    );
+    use_up.execute(tx).await.map(|_| Ok(()))
+}
+
+/// Makes `operation` the tenant's, in place of an unfinished one.
+async fn begin_change(
+    tx: &mut PgConnection,
+    uid: &Uid,
+    update: TenantUpdate,
+    operation: Uuid,
+    now: Timestamp,
+) -> Written {
+    let current = sqlx::query!(
+        r#"select stage, earlier_change, exists (
+               select from operation o where o.id = t.operation and o.state = 'failed'
+             ) as "has_failed!"
+           from tenant t where uid = $1 for update"#,
+        uid.as_str(),
+    );
+    let Some(current) = current.fetch_optional(&mut *tx).await? else {
+        return blocked(TenantBlocker::WrongStage);
+    };
+    let (is_allowed, quota, keeps_znodes) = match update {
+        TenantUpdate::Resize(quota) => (current.stage == "ready", Some(quota), false),
+        TenantUpdate::Refresh => (current.stage == "ready", None, false),
+        TenantUpdate::Delete { keeps_znodes } => (true, None, keeps_znodes),
+        TenantUpdate::Resume => {
+            (current.has_failed || current.earlier_change.is_some(), None, false)
+        }
+    };
+    if !is_allowed {
+        return blocked(TenantBlocker::WrongStage);
+    }
+    let write = sqlx::query!(
+        "update tenant
+         set operation = $2, earlier_change = null, failure = null,
+           quota_znodes = coalesce($3, quota_znodes), quota_bytes = coalesce($4, quota_bytes),
+           stage = case when $5 then 'deleting' else stage end, owns_znodes = owns_znodes and not $6
+         where uid = $1",
+        uid.as_str(),
+        operation,
+        quota.map(|quota| quota.znodes.cast_signed()),
+        quota.map(|quota| quota.bytes.cast_signed()),
+        matches!(update, TenantUpdate::Delete { .. }),
+        keeps_znodes,
+    );
+    write.execute(&mut *tx).await?;
+    if let Some(number) = current.earlier_change {
+        append_outcome(tx, number, &AuditOutcome::failed(now, "superseded")).await?;
+    }
+    Ok(Ok(()))
+}
+
+fn blocked(blocker: TenantBlocker) -> Written {
+    refused(AppError::TenantBlocked { blocker })
 }
 
 const fn to_quota(znodes: i64, bytes: i64) -> TenantQuota {

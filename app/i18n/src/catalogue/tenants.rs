@@ -1,7 +1,9 @@
 //! Messages about sharing an ensemble, and about changes of tenants.
 
 use menagerie_model::{
-    tenants::{IsolationFact, TenantBlocker, TenantChange, TenantField, TenantQuota},
+    tenants::{
+        IsolationFact, TenantBlocker, TenantChange, TenantFailure, TenantField, TenantQuota,
+    },
     znodes::escape_invisible,
 };
 use menagerie_view::tenants::{ClosingPlan, format_bytes};
@@ -252,11 +254,11 @@ fn closing_effect(plan: &ClosingPlan) -> String {
     )
 }
 
-fn quota(quota: TenantQuota) -> String {
+pub fn quota(quota: TenantQuota) -> String {
     message!("{} and {}", "{}，{}", count::znodes(quota.znodes), bytes(quota.bytes))
 }
 
-fn isolation_fact(fact: &IsolationFact) -> Explained<String> {
+pub fn isolation_fact(fact: &IsolationFact) -> Explained<String> {
     let unanswered = || message!("A member didn't report its settings.", "有成员未报告其配置。");
     match fact {
         IsolationFact::Acls(Some(true)) => Explained {
@@ -382,6 +384,29 @@ fn isolation_fact(fact: &IsolationFact) -> Explained<String> {
     }
 }
 
+pub const fn failure(failure: TenantFailure) -> &'static str {
+    match failure {
+        TenantFailure::Znodes => text!(
+            "Menagerie couldn't write its chroot or its quota.",
+            "Menagerie 无法写入其 chroot 路径或配额。"
+        ),
+        TenantFailure::PathTaken => {
+            text!("Someone else has created its chroot first.", "其 chroot 路径已被他人抢先创建。")
+        }
+        TenantFailure::Secret => text!(
+            "Menagerie couldn't write or delete its Secret.",
+            "Menagerie 无法写入或删除其 Secret。"
+        ),
+        TenantFailure::Backup => text!(
+            "Its znodes couldn't be saved, so they haven't been deleted.",
+            "其 znode 未能保存，因此尚未删除。"
+        ),
+        TenantFailure::Aborted => {
+            text!("Its creation or deletion was aborted halfway.", "其创建或删除在中途被中止。")
+        }
+    }
+}
+
 pub fn blocker(blocker: &TenantBlocker) -> (String, String) {
     match blocker {
         TenantBlocker::Unsupported => (
@@ -472,6 +497,13 @@ pub fn blocker(blocker: &TenantBlocker) -> (String, String) {
             message!("Its overview shows how far that is.", "可在其概览页查看进度。"),
         ),
         TenantBlocker::AclsDontHold { version } => (acls_dont_hold(version), FIXED_RELEASES.into()),
+        TenantBlocker::StepFails { failure: cause } => (
+            failure(*cause).into(),
+            message!(
+                "Menagerie keeps trying, and logs the cause.",
+                "Menagerie 会不断重试，并在日志中记录原因。"
+            ),
+        ),
         TenantBlocker::ReservedZnodes => (
             message!(
                 "The chroot has a znode /zookeeper, which no backup can hold.",

@@ -3,12 +3,16 @@
 //! They lock only the subtrees that they write, so they run beside each other, and beside the one
 //! operation that changes the members.
 
+pub mod tenants;
 pub mod znodes;
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use self::znodes::{ZnodeFact, ZnodeIntent, ZnodeStep};
+use self::{
+    tenants::{TenantFact, TenantIntent, TenantStep},
+    znodes::{ZnodeFact, ZnodeIntent, ZnodeStep},
+};
 use super::Descriptor;
 use crate::{
     EnsembleName,
@@ -41,6 +45,10 @@ pub enum DataAction {
     SetZnodeAcl,
     ImportZnodes,
     UndoZnodeChange,
+    CreateTenant,
+    ResizeTenant,
+    RefreshTenant,
+    DeleteTenant,
 }
 
 impl DataAction {
@@ -52,8 +60,18 @@ impl DataAction {
             Self::SetZnodeAcl => (Verb::ZnodeWrite, AuditAction::SetZnodeAcl),
             Self::ImportZnodes => (Verb::ZnodeWrite, AuditAction::ImportZnodes),
             Self::UndoZnodeChange => (Verb::ZnodeWrite, AuditAction::UndoZnodeChange),
+            Self::CreateTenant => (Verb::Create, AuditAction::CreateTenant),
+            Self::ResizeTenant => (Verb::Scale, AuditAction::ResizeTenant),
+            Self::RefreshTenant => (Verb::Admin, AuditAction::RefreshTenant),
+            Self::DeleteTenant => (Verb::Delete, AuditAction::DeleteTenant),
         };
         Descriptor::new(self.into_str(), verb, audit_action)
+    }
+
+    /// Returns whether it ends the open operations that write only within its own subtrees, instead
+    /// of being refused.
+    pub const fn replaces_others(self) -> bool {
+        matches!(self, Self::ResizeTenant | Self::DeleteTenant)
     }
 }
 
@@ -68,6 +86,7 @@ pub struct DataIntent {
 #[serde(rename_all = "snake_case")]
 pub enum DataChange {
     Znodes(ZnodeIntent),
+    Tenant(TenantIntent),
 }
 
 /// Subtrees that one operation at a time may write.
@@ -83,6 +102,7 @@ impl DataChange {
     pub const fn action(&self) -> DataAction {
         match self {
             Self::Znodes(intent) => intent.action,
+            Self::Tenant(intent) => intent.action(),
         }
     }
 
@@ -90,6 +110,7 @@ impl DataChange {
     pub fn is_permitted(&self, rights: &Rights, ensemble: &EnsembleName) -> bool {
         match self {
             Self::Znodes(intent) => intent.is_permitted(rights, ensemble),
+            Self::Tenant(intent) => intent.is_permitted(rights, ensemble),
         }
     }
 
@@ -97,6 +118,8 @@ impl DataChange {
     pub fn shows_paths(&self, rights: &Rights, ensemble: &EnsembleName) -> bool {
         match self {
             Self::Znodes(intent) => intent.is_readable(rights, ensemble),
+            // It names only the chroot, which every viewer of the tenant knows.
+            Self::Tenant(_) => true,
         }
     }
 }
@@ -107,6 +130,7 @@ impl DataIntent {
         self.lock.subtrees.clear();
         match &mut self.change {
             DataChange::Znodes(intent) => intent.hide_paths(),
+            DataChange::Tenant(_) => {}
         }
     }
 }
@@ -116,6 +140,7 @@ impl DataIntent {
 #[serde(rename_all = "snake_case")]
 pub enum DataStep {
     Znodes(ZnodeStep),
+    Tenant(TenantStep),
 }
 
 impl DataStep {
@@ -124,6 +149,7 @@ impl DataStep {
     pub const fn stops_anywhere(&self) -> bool {
         match self {
             Self::Znodes(step) => matches!(step, ZnodeStep::Prepare),
+            Self::Tenant(_) => true,
         }
     }
 }
@@ -133,4 +159,5 @@ impl DataStep {
 #[serde(rename_all = "snake_case")]
 pub enum DataFact {
     Znodes(ZnodeFact),
+    Tenant(TenantFact),
 }

@@ -10,7 +10,7 @@ use menagerie_engine::work::Work;
 use menagerie_model::{
     EnsembleName, OperationId, QuorumBar, Uid,
     actions::{
-        data::{DataIntent, DataStep, TreeLock},
+        data::{DataChange, DataIntent, DataStep, TreeLock},
         intent::Intent,
     },
     error::AppError,
@@ -20,7 +20,7 @@ use menagerie_model::{
     znodes::ZnodePath,
 };
 use menagerie_store::{AuditIntent, BeginError, BeginOptions, NewOperation};
-use serde_json::Value;
+use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tokio::time::{Instant, timeout};
 
@@ -114,7 +114,7 @@ impl AdmissionService {
         let audit = AuditIntent::new(cx, action, self.clock.now())
             .with_ensemble(&plan.ensemble)
             .with_reason(reason)
-            .with_change(None, Some(details));
+            .with_change(earlier_state(&plan), Some(details));
         let options = BeginOptions { requester: Some(principal(cx)?), ..options };
         self.record_operation(plan, &audit, &options).await
     }
@@ -142,6 +142,10 @@ impl AdmissionService {
                 return Err(self.policies.ceiling_error(*exceeded).await);
             }
             Err(BeginError::RequestChanged) => return Err(outdated(&new.ensemble)),
+            Err(BeginError::Refused(kind)) => {
+                let message = format!("could not begin an operation on `{}`", new.ensemble);
+                return Err(Error::new(*kind, message));
+            }
             Err(BeginError::Database(error)) => return Err(error.into()),
         };
         self.metrics.record_operation_start(new.plan.intent.action());
@@ -211,6 +215,12 @@ impl AdmissionService {
             drop(timeout(POLL_INTERVAL, woken).await);
         }
     }
+}
+
+/// Returns what the audit keeps of the state before a data operation.
+fn earlier_state(plan: &Plan) -> Option<Value> {
+    let DataChange::Tenant(intent) = &plan.intent.data()?.change else { return None };
+    Some(json!({ "quota": intent.earlier_quota? }))
 }
 
 /// Fails with the reason if an operation has ended without success, or has paused itself.

@@ -24,6 +24,7 @@ use uuid::Uuid;
 use super::RequestService;
 use crate::admission::operation::{PlannedOperation, Purpose};
 use crate::audit::audited::ChangeOutcome;
+use crate::tenants::hide_client_names;
 
 impl RequestService {
     /// Describes what an open request would do now. Fails if its target has changed.
@@ -38,9 +39,12 @@ impl RequestService {
             return Err(Error::forbidden(Verb::ZnodeRead));
         }
         self.check_target(change).await?;
-        if let Some(planned) =
+        if let Some(mut planned) =
             self.plan_direct_change(requester, id, change, Purpose::Review).await?
         {
+            if !cx.rights().may(Verb::ZnodeRead, &change.ensemble) {
+                hide_client_names(&mut planned.plan);
+            }
             return Ok(Preview::Plan(Box::new(planned.plan)));
         }
         let preview = DirectPreview::new(change.clone());
@@ -83,10 +87,17 @@ impl RequestService {
             Effect::Znodes(ZnodeEffect { job: Some(job), .. }) => {
                 self.znodes.plan_job(cx, name, job, purpose).await.map(Some)
             }
+            Effect::Tenant(change) => {
+                let plan = Box::pin(self.tenants.plan_change(cx, name, change.clone())).await?;
+                let mut planned = self.tenants.plan_operation(&plan).await?;
+                if purpose == Purpose::Start {
+                    hide_client_names(&mut planned.plan);
+                }
+                Ok(Some(planned))
+            }
             Effect::Znodes(_)
             | Effect::Restore { .. }
             | Effect::Move { .. }
-            | Effect::Tenant(_)
             | Effect::RemoveVolumes { .. }
             | Effect::Hide { .. }
             | Effect::UpdatePackage { .. } => Ok(None),
@@ -137,7 +148,7 @@ impl RequestService {
     /// Makes a requested change as its requester. The caller has checked the policies and marked
     /// the request as started.
     ///
-    /// A restore, a move or a tenant's change may continue in the background.
+    /// A restore or a move may continue in the background.
     pub(super) async fn run_direct_change(
         &self,
         cx: &RequestContext,
@@ -171,9 +182,8 @@ impl RequestService {
                 let checked = self.moves.check_move(cx, source, name, *with_counters).await?;
                 self.moves.record_move(cx, checked, reason).await.map(drop)
             }
-            Effect::Tenant(change) => {
-                let plan = Box::pin(self.tenants.plan_change(cx, name, change.clone())).await?;
-                self.tenants.start_change(cx, &plan, reason).await
+            Effect::Tenant(_) => {
+                Err(Error::internal("could not run an operation without its plan"))
             }
             Effect::RemoveVolumes { claims } => {
                 self.objects.remove_volumes(cx, name, claims.clone(), reason).await.map(drop)

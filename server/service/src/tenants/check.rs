@@ -6,11 +6,11 @@
 use menagerie_core::{error::LogError, observed::TenantReport};
 use menagerie_model::{
     EnsembleStatus, MyId, Timestamp,
-    audit::AuditAction,
     ensemble::{
         explanation::{Clue, ClueSource},
         security::{CertificateSource, Generation},
     },
+    error::AppError,
     tenants::{Tenant, TenantProblem, TenantQuota, TenantStage},
     timestamp::{HOUR, MINUTE},
 };
@@ -28,6 +28,8 @@ const RETRY_INTERVAL_MS: i64 = 10_000;
 /// ACLs are read one by one, so the pause between two searches grows with the tree, up to an hour.
 /// The quota limits its size.
 const SCAN_PAUSE_MS_PER_ZNODE: i64 = 100;
+/// Each refresh is a row under Changes, so one that doesn't last is repeated ever more rarely.
+const MAX_REFRESH_DOUBLINGS: u32 = 7;
 const MAX_CLUES: usize = 3;
 
 #[derive(Default)]
@@ -37,6 +39,8 @@ pub struct TenantCheck {
     read: Option<(Timestamp, Option<u64>)>,
     /// The last comparison with what the tenant should have.
     inspected: Option<(Timestamp, Setting)>,
+    /// The number of comparisons in a row that have started a refresh.
+    refreshes: u32,
     /// The last search for open znodes, with the use of the quota then.
     scanned: Option<(Timestamp, Option<TenantQuota>)>,
 }
@@ -127,15 +131,22 @@ impl TenantService {
         } else {
             MINUTE
         };
+        let doublings = check.refreshes.saturating_sub(1).min(MAX_REFRESH_DOUBLINGS);
         let is_due = check.inspected.as_ref().is_none_or(|(at, setting)| {
-            *setting != host.setting || self.has_waited(*at, interval_ms)
+            *setting != host.setting
+                || (self.has_waited(*at, interval_ms) && self.has_backed_off(*at, doublings))
         });
         if is_due
             && self.lookup.running_operation(&tenant.host).is_none()
-            && self.inspect(tenant).await.is_some()
+            && let Some(has_refreshed) = self.inspect(tenant).await
         {
+            check.refreshes = if has_refreshed { check.refreshes.saturating_add(1) } else { 0 };
             check.inspected = Some((self.clock.now(), host.setting));
         }
+    }
+
+    fn has_backed_off(&self, since: Timestamp, doublings: u32) -> bool {
+        doublings == 0 || !(0..MINUTE << doublings).contains(&(self.clock.now().ms() - since.ms()))
     }
 
     /// A new ACL changes no figure, so only the hourly search finds it, unless open znodes are
@@ -175,18 +186,17 @@ impl TenantService {
         check.report.open_znodes = clues.collect();
     }
 
-    /// Records a refresh if one is needed. Returns `None` if that is unknown.
-    async fn inspect(&self, tenant: &Tenant) -> Option<()> {
-        if Box::pin(self.needs_refresh(tenant)).await.ok_or_debug("could not inspect a tenant")? {
-            let intent =
-                self.audit.internal_intent(AuditAction::RefreshTenant).with_ensemble(&tenant.name);
-            self.store
-                .update_tenant(&tenant.uid, TenantUpdate::Refresh, &intent)
-                .await
-                .ok_or_debug("could not record a tenant's refresh")?;
-            self.changed.notify_one();
+    /// Starts a refresh if one is needed, and returns whether it did. `None` after an error.
+    async fn inspect(&self, tenant: &Tenant) -> Option<bool> {
+        if !Box::pin(self.needs_refresh(tenant)).await.ok_or_debug("could not inspect a tenant")? {
+            return Some(false);
         }
-        Some(())
+        match Box::pin(self.start_own_change(tenant, None, TenantUpdate::Refresh)).await {
+            // The operation in the way is most likely the tenant's own, which writes what is
+            // missing.
+            Err(error) if matches!(error.kind, AppError::Busy { .. }) => Some(false),
+            started => started.ok_or_debug("could not record a tenant's refresh").map(|()| true),
+        }
     }
 
     fn serving_host(&self, tenant: &Tenant) -> Option<Host> {

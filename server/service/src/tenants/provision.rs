@@ -1,7 +1,7 @@
-//! Makes the recorded change of a tenant.
+//! Runs the steps of the operations that change tenants.
 //!
-//! Every step looks first, and writes only what is missing. So another replica can start over once
-//! the claim of a dead one has expired.
+//! Every step looks first, and writes only what is missing. A step that fails is repeated until a
+//! user aborts it, and needs no permission of its requester, so that no tenant stays half-made.
 
 use std::time::Duration;
 
@@ -9,89 +9,127 @@ use menagerie_core::{
     error::{Error, LogError, Result},
     observed::TenantReport,
 };
+use menagerie_engine::work::{StepError, StepResult, Work};
 use menagerie_kubernetes::{TenantSecret, WriteError};
 use menagerie_model::{
     EnsembleName, Uid,
+    actions::data::{
+        DataStep,
+        tenants::{TenantIntent, TenantStep},
+    },
     ensemble::security::{TLS_PORT, tls_service},
     error::AppError,
+    plan::Step,
     tenants::{Tenant, TenantBlocker, TenantFailure, TenantStage},
-    timestamp::MINUTE,
 };
 use menagerie_store::StoredTenant;
 use menagerie_zookeeper::znodes::Write;
 use tracing::warn;
-use uuid::Uuid;
 
 use super::{TenantService, blocked};
-use crate::{boxed, claim::renew_until_lost, znodes::chroot::SharedTree};
+use crate::{boxed, znodes::chroot::SharedTree};
 
-const CLAIM_MS: i64 = 15_000;
-const RENEWAL_TIMEOUT: Duration = Duration::from_secs(8);
-const RETRY_DELAY_MS: i64 = 10_000;
+const LISTING_DELAY: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_secs(10);
 /// Each failed backup reads the tree again, and leaves a record.
-const BACKUP_RETRY_DELAY_MS: i64 = 10 * MINUTE;
-
-/// This replica's hold on one change.
-#[derive(Clone, Copy)]
-struct Claim {
-    id: Uuid,
-    /// The change's audit row.
-    change: i64,
-}
-
-type StepResult = Result<(), (TenantFailure, Error)>;
+const BACKUP_RETRY_DELAY: Duration = Duration::from_secs(10 * 60);
 
 impl TenantService {
-    /// Claims a tenant, makes its open change, and records the result. Does nothing if another
-    /// replica has it.
     #[boxed]
-    pub async fn run_change(&self, uid: &Uid) -> Result<()> {
-        let (id, now) = (Uuid::now_v7(), self.clock.now());
-        let Some(stored) = self.store.claim_tenant(uid, id, now, now.plus_ms(CLAIM_MS)).await?
-        else {
-            return Ok(());
-        };
-        let Some(claim) = stored.open_change.map(|change| Claim { id, change }) else {
-            return Ok(());
-        };
-        let work = async {
-            if stored.tenant.stage == TenantStage::Deleting {
-                self.remove(&stored, claim).await
-            } else {
-                self.provide(&stored, claim).await
-            }
-        };
-        let result = tokio::select! {
-            result = Box::pin(work) => Some(result),
-            () = self.renew_claim(claim) => None,
-        };
-        let failure = match result {
-            Some(Ok(()))
-                if self.store.finish_tenant_change(id, claim.change, self.clock.now()).await? =>
-            {
-                self.changed.notify_one();
-                return Ok(());
-            }
-            Some(Err((failure, error))) => {
-                warn!(
-                    ensemble = %stored.tenant.name,
-                    error = error.chain(),
-                    "could not change a tenant, and will try again"
-                );
-                Some(failure)
-            }
-            Some(Ok(())) | None => None,
-        };
-        let delay_ms = if failure == Some(TenantFailure::Backup) {
-            BACKUP_RETRY_DELAY_MS
-        } else {
-            RETRY_DELAY_MS
-        };
-        self.store
-            .release_tenant(id, claim.change, failure, self.clock.now().plus_ms(delay_ms))
-            .await?;
+    pub async fn run_step(&self, work: &Work, step: TenantStep) -> StepResult {
+        // The last step has ended the change, and its engine has died before it could record that.
+        let Some(stored) = self.find_changing(work).await.map_err(retry)? else { return Ok(()) };
+        let tenant = &stored.tenant;
+        if self.lookup.tenant_of(&tenant.name).as_deref() != Some(tenant) {
+            self.refresh_tenants().await.map_err(retry)?;
+        }
+        if self.lookup.tenant_of(&tenant.name).is_none() {
+            return Err(StepError::Wait { delay: LISTING_DELAY, cause: None });
+        }
+        let result = Box::pin(self.take_step(work, &stored, step)).await;
+        let failure = result.as_ref().err().map(|error| to_failure(step, error));
+        let last = work.plan.steps.last().map(|planned| &planned.step);
+        if failure.is_none() && last == Some(&Step::Data(DataStep::Tenant(step))) {
+            self.store.finish_tenant_change(&work.lease).await.map_err(retry)?;
+            self.changed.notify_one();
+        } else if failure != tenant.failure {
+            self.store.set_tenant_failure(&work.lease, failure).await.map_err(retry)?;
+            self.changed.notify_one();
+        }
+        result.map_err(|error| {
+            warn!(
+                ensemble = %tenant.name,
+                error = error.chain(),
+                "could not change a tenant, and will try again"
+            );
+            let failure = to_failure(step, &error);
+            let cause = match error.kind {
+                kind @ AppError::TenantBlocked { .. } => kind,
+                _ => AppError::TenantBlocked { blocker: TenantBlocker::StepFails { failure } },
+            };
+            let delay = if step == TenantStep::Save { BACKUP_RETRY_DELAY } else { RETRY_DELAY };
+            StepError::Wait { delay, cause: Some(cause) }
+        })
+    }
+
+    /// Takes back an aborted resize, and a deletion that hasn't saved the znodes yet. Any other
+    /// tenant gets a finding, and can be deleted.
+    #[boxed]
+    pub async fn clean_up(&self, work: &Work, intent: &TenantIntent) -> StepResult {
+        let Some(stored) = self.find_changing(work).await.map_err(retry)? else { return Ok(()) };
+        let tenant = &stored.tenant;
+        let may_be_frozen =
+            tenant.stage == TenantStage::Deleting && stored.owns_znodes && !stored.is_saved;
+        let is_ready = may_be_frozen || tenant.stage == TenantStage::Ready;
+        let quota = intent.earlier_quota.unwrap_or(tenant.quota);
+        let is_held =
+            self.store.abandon_tenant_change(&work.lease, is_ready, quota).await.map_err(retry)?;
         self.changed.notify_one();
+        if is_held && is_ready {
+            // An outage must not keep the operation open. The tenant's check catches up later.
+            let stored = StoredTenant { tenant: Tenant { quota, ..tenant.clone() }, ..stored };
+            Box::pin(self.provide_znodes(work, &stored))
+                .await
+                .ok_or_warn("could not take back the change of a tenant");
+        }
         Ok(())
+    }
+
+    async fn find_changing(&self, work: &Work) -> Result<Option<StoredTenant>> {
+        let stored = self.store.tenants(Some(&work.plan.uid)).await?.pop();
+        Ok(stored.filter(|stored| stored.operation.as_ref() == Some(&work.lease.operation)))
+    }
+
+    async fn take_step(&self, work: &Work, stored: &StoredTenant, step: TenantStep) -> Result<()> {
+        let tenant = &stored.tenant;
+        match step {
+            TenantStep::WriteZnodes => self.provide_znodes(work, stored).await,
+            TenantStep::WriteSecret => self.provide_secret(tenant).await,
+            TenantStep::SignIn => self.sign_in(tenant).await,
+            TenantStep::Save | TenantStep::DeleteZnodes | TenantStep::Revoke
+                if self.is_host_gone(tenant) =>
+            {
+                Ok(())
+            }
+            // A second backup would lack what has been deleted since the first.
+            TenantStep::Save if stored.is_saved || !stored.owns_znodes => Ok(()),
+            TenantStep::Save => {
+                let tree = self.open_host(tenant).await?;
+                self.freeze_and_save(&tree, tenant).await?;
+                self.advance(work).await
+            }
+            TenantStep::DeleteZnodes | TenantStep::Revoke => self.remove_znodes(work, stored).await,
+            TenantStep::DeleteSecret => self.delete_secret(tenant).await,
+        }
+    }
+
+    pub(super) fn is_host_gone(&self, tenant: &Tenant) -> bool {
+        self.observed_host(tenant).is_none() && self.lookup.would_list(&tenant.host)
+    }
+
+    async fn open_host(&self, tenant: &Tenant) -> Result<SharedTree> {
+        self.observed_host(tenant).ok_or_else(|| blocked(TenantBlocker::NotShared))?;
+        self.znodes.open_shared_tree(&tenant.host).await
     }
 
     /// Returns whether the chroot, the quota or the Secret is missing or outdated, as after a
@@ -128,50 +166,19 @@ impl TenantService {
         None
     }
 
-    /// Returns once the claim has ended, or another change has replaced this one.
-    async fn renew_claim(&self, claim: Claim) {
-        let renew = || async {
-            let renewal = self.store.renew_tenant_claim(
-                claim.id,
-                claim.change,
-                self.clock.now().plus_ms(CLAIM_MS),
-            );
-            renewal.await.ok_or_warn("could not renew the claim of a tenant")
-        };
-        renew_until_lost(RENEWAL_TIMEOUT, renew).await;
-    }
-
-    #[expect(clippy::result_large_err, reason = "it is returned once for a whole change")]
-    async fn provide(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
-        let tenant = &stored.tenant;
-        self.provide_znodes(stored, claim).await.map_err(|error| match error.kind {
-            AppError::TenantBlocked { blocker: TenantBlocker::PathTaken } => {
-                (TenantFailure::PathTaken, error)
-            }
-            _ => (TenantFailure::Znodes, error),
-        })?;
-        self.provide_secret(tenant).await.map_err(|error| (TenantFailure::Secret, error))?;
-        // Later, a tenant may have locked itself out, which must not hold up a new quota or
-        // password.
-        if tenant.stage == TenantStage::Creating {
-            let read = self.znodes.read_as_tenant(&tenant.name).await;
-            let used = read.map_err(|error| {
-                (TenantFailure::Znodes, error.into_error(&tenant.name, &tenant.chroot))
-            })?;
-            self.state.set_tenant_report(
-                &tenant.name,
-                &tenant.uid,
-                TenantReport { used, ..TenantReport::default() },
-                self.clock.now(),
-            );
-        }
+    /// Only a creation does this. Later, a tenant may have locked itself out, which must not hold
+    /// up a new quota or password.
+    async fn sign_in(&self, tenant: &Tenant) -> Result<()> {
+        let read = self.znodes.read_as_tenant(&tenant.name).await;
+        let used = read.map_err(|error| error.into_error(&tenant.name, &tenant.chroot))?;
+        let report = TenantReport { used, ..TenantReport::default() };
+        self.state.set_tenant_report(&tenant.name, &tenant.uid, report, self.clock.now());
         Ok(())
     }
 
-    async fn provide_znodes(&self, stored: &StoredTenant, claim: Claim) -> Result<()> {
+    async fn provide_znodes(&self, work: &Work, stored: &StoredTenant) -> Result<()> {
         let tenant = &stored.tenant;
-        self.observed_host(tenant).ok_or_else(|| blocked(TenantBlocker::NotShared))?;
-        let tree = self.znodes.open_shared_tree(&tenant.host).await?;
+        let tree = self.open_host(tenant).await?;
         let writes = self.missing_writes(&tree, tenant).await?;
         if stored.owns_znodes {
             if !self.is_losing_data(&tenant.host) {
@@ -191,7 +198,7 @@ impl TenantService {
         if stored.adopts {
             tree.grant_existing_znodes(tenant).await?;
         }
-        self.advance(claim).await
+        self.advance(work).await
     }
 
     /// A restore, or an abort of the change that shares the ensemble, can leave its root open too.
@@ -259,31 +266,20 @@ impl TenantService {
         Ok(Some(content))
     }
 
-    #[expect(clippy::result_large_err, reason = "it is returned once for a whole change")]
-    async fn remove(&self, stored: &StoredTenant, claim: Claim) -> StepResult {
+    async fn remove_znodes(&self, work: &Work, stored: &StoredTenant) -> Result<()> {
         let tenant = &stored.tenant;
-        let is_host_gone =
-            self.observed_host(tenant).is_none() && self.lookup.would_list(&tenant.host);
-        if !is_host_gone {
-            let of_znodes = |error| (TenantFailure::Znodes, error);
-            self.observed_host(tenant)
-                .ok_or_else(|| of_znodes(blocked(TenantBlocker::NotShared)))?;
-            let tree = self.znodes.open_shared_tree(&tenant.host).await.map_err(of_znodes)?;
-            if stored.owns_znodes {
-                // A second backup would lack what has been deleted since the first.
-                if !stored.is_saved {
-                    self.freeze_and_save(&tree, tenant)
-                        .await
-                        .map_err(|error| (TenantFailure::Backup, error))?;
-                    self.advance(claim).await.map_err(of_znodes)?;
-                }
-                tree.delete(&tenant.chroot).await.map_err(of_znodes)?;
-            } else {
-                tree.thaw(&tenant.chroot).await.map_err(of_znodes)?;
-                tree.revoke(tenant).await.map_err(of_znodes)?;
-            }
+        let tree = self.open_host(tenant).await?;
+        if !stored.owns_znodes {
+            tree.thaw(&tenant.chroot).await?;
+            return tree.revoke(tenant).await;
         }
-        self.delete_secret(tenant).await.map_err(|error| (TenantFailure::Secret, error))
+        // The step before skips the backup if it takes the shared ensemble for gone.
+        if !stored.is_saved {
+            self.freeze_and_save(&tree, tenant).await?;
+            self.advance(work).await?;
+        }
+        let total = self.state.statuses.find(&tenant.name).and_then(|row| row.status.znodes);
+        tree.delete(&tenant.chroot, work, total).await
     }
 
     async fn delete_secret(&self, tenant: &Tenant) -> Result<()> {
@@ -291,13 +287,31 @@ impl TenantService {
         cluster.delete_tenant_secret(tenant).await.map_err(secret_error)
     }
 
-    async fn advance(&self, claim: Claim) -> Result<()> {
-        if self.store.advance_tenant(claim.id, claim.change).await? {
+    async fn advance(&self, work: &Work) -> Result<()> {
+        if self.store.advance_tenant(&work.lease).await? {
             Ok(())
         } else {
             Err(blocked(TenantBlocker::WrongStage))
         }
     }
+}
+
+fn to_failure(step: TenantStep, error: &Error) -> TenantFailure {
+    match (step, &error.kind) {
+        (_, AppError::TenantBlocked { blocker: TenantBlocker::PathTaken }) => {
+            TenantFailure::PathTaken
+        }
+        (TenantStep::WriteSecret | TenantStep::DeleteSecret, _) => TenantFailure::Secret,
+        (TenantStep::Save, _) => TenantFailure::Backup,
+        _ => TenantFailure::Znodes,
+    }
+}
+
+/// Keeps an error of Postgres from ending the operation.
+fn retry(error: impl Into<Error>) -> StepError {
+    let error: Error = error.into();
+    warn!(error = error.chain(), "could not record the change of a tenant, and will try again");
+    StepError::Wait { delay: RETRY_DELAY, cause: Some(error.kind) }
 }
 
 fn secret_error(error: WriteError) -> Error {

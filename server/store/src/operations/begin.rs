@@ -94,6 +94,11 @@ impl Store {
         {
             return Ok(InsertOutcome::Refused(BeginError::Ceiling(Box::new(exceeded))));
         }
+        if let Some(subject) = &options.subject
+            && let Err(error) = subject.apply(&mut tx, id, new.requested_at).await?
+        {
+            return Ok(InsertOutcome::Refused(error));
+        }
         let intent = AuditIntent { operation: Some(OperationId(id.to_string())), ..intent.clone() };
         let mut events = options.events.clone();
         for notice in events.iter_mut().flat_map(|event| &mut event.notices) {

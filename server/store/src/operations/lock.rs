@@ -18,6 +18,8 @@ pub(super) struct Subtrees {
     pub prefixes: Vec<String>,
     /// Whether the operation ends the data operations there, instead of being refused.
     takes_over: bool,
+    /// The tenant, if the operation ends those that write only within these subtrees.
+    replaces_for: Option<String>,
     is_data: bool,
 }
 
@@ -36,12 +38,18 @@ impl Subtrees {
                 host: data.lock.host.to_string(),
                 prefixes: data.lock.subtrees.iter().map(to_prefix).collect(),
                 takes_over,
+                replaces_for: data
+                    .change
+                    .action()
+                    .replaces_others()
+                    .then(|| new.ensemble.to_string()),
                 is_data: true,
             }),
             None if takes_over => Some(Self {
                 host: new.ensemble.to_string(),
                 prefixes: vec![to_prefix(&ZnodePath::root())],
                 takes_over,
+                replaces_for: None,
                 is_data: false,
             }),
             None => None,
@@ -69,21 +77,33 @@ impl Subtrees {
                 return Ok(Overlap::Refused(other));
             }
         }
-        let overlapping = sqlx::query_scalar!(
-            "select id from operation
-             where ended_at is null and locked_host = $1 and id is distinct from $3
-               and exists (select from unnest(locked_subtrees) as held, unnest($2::text[]) as wanted
-                           where starts_with(held, wanted) or starts_with(wanted, held))
-             order by id for update",
+        // A tenant whose shared ensemble is gone has no subtrees, and replaces its own operations.
+        let orphan = self.replaces_for.as_deref().filter(|_| self.prefixes.is_empty());
+        let overlapping = sqlx::query!(
+            r#"select id, not exists (
+                   select from unnest(locked_subtrees) as held
+                   where not exists (select from unnest($2::text[]) as wanted
+                                     where starts_with(held, wanted))) as "is_within!"
+               from operation
+               where ended_at is null and locked_host = $1 and id is distinct from $3
+                 and (cluster || '/' || namespace || '/' || ensemble = $4
+                   or exists (
+                     select from unnest(locked_subtrees) as held, unnest($2::text[]) as wanted
+                     where starts_with(held, wanted) or starts_with(wanted, held)))
+               order by id for update"#,
             self.host,
             &self.prefixes,
             parent.and_then(parse_uuid),
+            orphan,
         );
         let others = overlapping.fetch_all(tx).await?;
-        Ok(match others.first() {
-            Some(other) if !self.takes_over => Overlap::Refused(*other),
-            _ => Overlap::Ends(others),
-        })
+        for other in &others {
+            let is_replaced = self.replaces_for.is_some() && (other.is_within || orphan.is_some());
+            if !self.takes_over && !is_replaced {
+                return Ok(Overlap::Refused(other.id));
+            }
+        }
+        Ok(Overlap::Ends(others.into_iter().map(|other| other.id).collect()))
     }
 }
 

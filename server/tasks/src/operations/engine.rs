@@ -50,6 +50,7 @@ impl menagerie_engine::services::Services for EngineServices {
     async fn run_data_step(&self, work: &Work, step: &DataStep) -> StepResult {
         match step {
             DataStep::Znodes(step) => self.0.znodes().run_step(work, *step).await,
+            DataStep::Tenant(step) => self.0.tenants().run_step(work, *step).await,
         }
     }
 
@@ -57,6 +58,7 @@ impl menagerie_engine::services::Services for EngineServices {
         match work.plan.intent.data().map(|data| &data.change) {
             // What was written stays, and can be undone.
             Some(DataChange::Znodes(_)) | None => Ok(()),
+            Some(DataChange::Tenant(intent)) => self.0.tenants().clean_up(work, intent).await,
         }
     }
 

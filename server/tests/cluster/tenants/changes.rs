@@ -5,12 +5,19 @@ use kube::{
     Api,
     api::{Patch, PatchParams},
 };
-use menagerie_model::EnsembleName;
+use menagerie_model::{
+    EnsembleName,
+    self_service::policy::{Policy, PolicyAction, Rule},
+};
 use serde_json::json;
 use zookeeper_client::{Acls, CreateMode, Error};
 
 use super::{Fixture, assert_has_writes, chroot, put, read, write_until_refused};
-use crate::support::{form::PageForm, operations::wait_until, users::api_client};
+use crate::support::{
+    form::PageForm,
+    operations::{admin, wait_until},
+    users::api_client,
+};
 
 async fn close_open_znodes(fixture: &Fixture, tenant: &EnsembleName) {
     let editor = api_client(&fixture.server, "editor", &tenant.to_string()).await;
@@ -138,6 +145,31 @@ async fn deletion_names_its_clients_and_saves_what_another_tenant_can_restore() 
     );
     fixture.create(&cart, &path).await;
     assert_eq!(read(&fixture.connect(&cart).await, "/订单 a").await, "precious");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn approver_of_a_deletion_sees_the_znodes_and_the_clients() {
+    let fixture = Fixture::new(1).await;
+    let cart = fixture.cart();
+    fixture.create(&cart, &[]).await;
+    let client = fixture.connect(&cart).await;
+    put(&client, "/items", "precious").await;
+    let policy = Policy {
+        rules: [(PolicyAction::Delete, Rule::NeedsApproval)].into(),
+        ..Policy::new(cart.to_string().parse().unwrap())
+    };
+    let policies = fixture.server.app.services.self_service();
+    policies.save_policy(&admin(), policy, None, "").await.unwrap();
+    let url = format!("/ensembles/{cart}/tenant/delete?request=true");
+    let (status, request) = fixture.admin.post(&url, &json!({"reason": "a test"})).await;
+    assert_eq!(status, 202, "{request}");
+
+    let url = format!("/requests/{}/preview", request["id"].as_str().unwrap());
+    wait_until("the plan has the znodes and the client", 60, async || {
+        let plan = fixture.admin.get(&url).await.1["plan"].to_string();
+        plan.contains("holds 2 znodes") && plan.contains("still connected: 1")
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -2,12 +2,15 @@
 
 use std::{fs, time::Duration};
 
+use menagerie_core::clock::Clock;
 use menagerie_model::{
     Operation,
     actions::{intent::Intent, security::SecurityChange},
+    audit::AuditAction,
     operations::{ControlRequest, OperationState},
     plan::Step,
 };
+use menagerie_store::AuditIntent;
 use serde_json::json;
 
 use super::{Fixture, put, read};
@@ -56,6 +59,25 @@ async fn deletion_whose_backup_fails_keeps_the_znodes_and_closes_the_backups_to_
     assert_eq!(fixture.get(&cart).await["stage"], "deleting");
     assert_eq!(read(&client, "/items").await, "precious");
     assert!(fixture.credentials(&cart).await.is_some());
+
+    let services = &fixture.server.app.services;
+    let query = Default::default();
+    let rows = services.operations().list_operations(&admin(), &query).await.unwrap().rows;
+    let rows: Vec<_> = rows.into_iter().filter(|row| row.ensemble == cart).collect();
+    let changes: Vec<_> = rows.iter().map(|row| (row.action.into_str(), row.state)).collect();
+    assert_eq!(
+        changes,
+        [("delete_tenant", OperationState::Running), ("create_tenant", OperationState::Succeeded)]
+    );
+    let id = &rows[0].id;
+    services.operations().control_operation(&admin(), id, ControlRequest::Abort).await.unwrap();
+    assert_eq!(wait_for_end(services, id, 60).await.row.state, OperationState::Aborted);
+    wait_until("the tenant is ready again", 30, async || {
+        let tenant = fixture.get(&cart).await;
+        tenant["stage"] == "ready" && tenant["failure"].is_null()
+    })
+    .await;
+    put(&client, "/later", "").await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -86,4 +108,25 @@ async fn aborted_rotation_leaves_the_older_password_in_the_secret_and_valid() {
     assert!(code != 0 && output.contains("may still have the older password"), "{output}");
     assert_eq!(fixture.credentials(&cart).await.unwrap(), old);
     put(&fixture.sign_in(&old).await.unwrap(), "/items", "precious").await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deletion_that_was_open_at_the_upgrade_continues_and_closes_its_audit_row() {
+    let fixture = Fixture::new(1).await;
+    let cart = fixture.cart();
+    fixture.create(&cart, &[]).await;
+    let intent = AuditIntent::new(&admin(), AuditAction::DeleteTenant, Clock.now());
+    let number = fixture.database.store.begin_audit(&intent.with_ensemble(&cart)).await.unwrap();
+    let pool = &fixture.database.pool;
+    let update = sqlx::query("update tenant set stage = 'deleting', earlier_change = $1");
+    update.bind(number).execute(pool).await.unwrap();
+
+    wait_until("the tenant is gone", 60, async || {
+        fixture.get(&cart).await["kind"] == "no_ensemble"
+    })
+    .await;
+    assert_eq!(fixture.credentials(&cart).await, None);
+    let outcome = sqlx::query_scalar("select refusal from audit_event where intent = $1");
+    let kind: String = outcome.bind(number).fetch_one(pool).await.unwrap();
+    assert_eq!(kind, "superseded");
 }

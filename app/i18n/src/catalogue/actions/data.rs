@@ -1,5 +1,6 @@
 //! The names, steps and facts of data operations.
 
+mod tenants;
 mod znodes;
 
 use menagerie_model::actions::data::{DataAction, DataChange, DataFact, DataStep};
@@ -16,6 +17,10 @@ pub const fn name(action: DataAction) -> &'static str {
         DataAction::SetZnodeAcl => text!("Set ACLs", "设置 ACL"),
         DataAction::ImportZnodes => text!("Import znodes", "导入 znode"),
         DataAction::UndoZnodeChange => text!("Undo a change of znodes", "撤销 znode 变更"),
+        DataAction::CreateTenant => text!("Create tenant", "创建租户"),
+        DataAction::ResizeTenant => text!("Change the quota", "修改配额"),
+        DataAction::RefreshTenant => text!("Refresh tenant", "刷新租户"),
+        DataAction::DeleteTenant => text!("Delete tenant", "删除租户"),
     }
 }
 
@@ -28,6 +33,10 @@ pub const fn done(action: DataAction) -> &'static str {
         DataAction::SetZnodeAcl => text!("ACLs set", "已设置 ACL"),
         DataAction::ImportZnodes => text!("Znodes imported", "已导入 znode"),
         DataAction::UndoZnodeChange => text!("Change of znodes undone", "已撤销 znode 变更"),
+        DataAction::CreateTenant => text!("Tenant created", "已创建租户"),
+        DataAction::ResizeTenant => text!("Quota changed", "已修改配额"),
+        DataAction::RefreshTenant => text!("Tenant refreshed", "已刷新租户"),
+        DataAction::DeleteTenant => text!("Tenant deleted", "已删除租户"),
     }
 }
 
@@ -38,29 +47,34 @@ pub fn title(change: &DataChange) -> String {
             Some(path) => message!("{action} in {NAME} at {path}", "{action} {NAME} 的 {path}"),
             None => message!("{action} in {NAME}", "{action} {NAME}"),
         },
+        DataChange::Tenant(_) => message!("{action}: {NAME}", "{action}：{NAME}"),
     }
 }
 
 pub fn step(step: &DataStep) -> String {
     match step {
         DataStep::Znodes(step) => znodes::step(*step).into(),
+        DataStep::Tenant(step) => tenants::step(*step).into(),
     }
 }
 
 pub fn step_note(step: &DataStep) -> String {
     match step {
         DataStep::Znodes(step) => znodes::step_note(*step).into(),
+        DataStep::Tenant(step) => tenants::step_note(*step).into(),
     }
 }
 
 pub fn guard(fact: &DataFact) -> String {
     match fact {
         DataFact::Znodes(fact) => znodes::guard(fact),
+        DataFact::Tenant(fact) => tenants::guard(fact),
     }
 }
 
 pub fn guard_note(fact: &DataFact) -> Option<String> {
     match fact {
         DataFact::Znodes(fact) => znodes::guard_note(fact),
+        DataFact::Tenant(fact) => tenants::guard_note(fact),
     }
 }

@@ -73,30 +73,7 @@ pub(super) fn fact(problem: TenantProblem) -> String {
                 "租户的账号被拒绝，或无法读取自己的 chroot 路径。"
             )
         }
-        TenantProblem::ChangeFails(TenantFailure::Znodes) => {
-            message!(
-                "Menagerie couldn't write its chroot or its quota.",
-                "Menagerie 无法写入其 chroot 路径或配额。"
-            )
-        }
-        TenantProblem::ChangeFails(TenantFailure::PathTaken) => {
-            message!(
-                "Someone else has created its chroot first.",
-                "其 chroot 路径已被他人抢先创建。"
-            )
-        }
-        TenantProblem::ChangeFails(TenantFailure::Secret) => {
-            message!(
-                "Menagerie couldn't write or delete its Secret.",
-                "Menagerie 无法写入或删除其 Secret。"
-            )
-        }
-        TenantProblem::ChangeFails(TenantFailure::Backup) => {
-            message!(
-                "Its znodes couldn't be saved, so they haven't been deleted.",
-                "其 znode 未能保存，因此尚未删除。"
-            )
-        }
+        TenantProblem::ChangeFails(failure) => super::super::tenants::failure(failure).into(),
         TenantProblem::NotIsolated => message!(
             "The ensemble is shared, but its members aren't set up to keep tenants apart.",
             "该集群已共享，但其成员尚未配置为隔离各租户。"
@@ -135,6 +112,9 @@ pub(super) const fn advice(problem: TenantProblem) -> &'static str {
                 "delete the tenant, and create one with another name.",
                 "删除此租户，换一个名称重新创建。"
             )
+        }
+        TenantProblem::ChangeFails(TenantFailure::Aborted) => {
+            text!("delete the tenant, which removes what is left.", "删除此租户，以清除残留内容。")
         }
         TenantProblem::ChangeFails(_) => text!(
             "Menagerie keeps trying, and logs the cause.",

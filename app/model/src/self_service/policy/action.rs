@@ -99,6 +99,10 @@ impl From<DataAction> for PolicyAction {
             | DataAction::SetZnodeAcl
             | DataAction::ImportZnodes
             | DataAction::UndoZnodeChange => Self::ZnodeWrite,
+            DataAction::CreateTenant => Self::Create,
+            DataAction::ResizeTenant => Self::Scale,
+            DataAction::RefreshTenant => Self::Repair,
+            DataAction::DeleteTenant => Self::Delete,
         }
     }
 }
