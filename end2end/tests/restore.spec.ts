@@ -142,10 +142,10 @@ test('a rehearsal proves the restore, and removes its ensemble', { tag: '@long' 
   await form.getByRole('button', { name: 'Save rehearsal schedule' }).click();
   await expect(form.getByLabel('Interval in days')).toHaveAttribute('aria-invalid', 'true');
   await form.getByRole('button', { name: 'Rehearse now' }).click();
-  await expect(list).toContainText('temporary ensemble.');
+  await expect(list).toContainText('Follow the operation');
   await expect(async () => {
     if (!javaScriptEnabled) await page.reload();
-    await expect(list).not.toContainText('temporary ensemble.', { timeout: 2_000 });
+    await expect(list).not.toContainText('Follow the operation', { timeout: 2_000 });
   }).toPass({ timeout: 400_000 });
   await expect(list.getByRole('listitem')).toContainText(['equal to the backup']);
   if (javaScriptEnabled) expect(await serious(page)).toEqual([]);

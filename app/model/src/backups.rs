@@ -206,6 +206,10 @@ pub enum BackupBlocker {
     RehearsalRunning,
     /// A policy of the rehearsal's namespace forbids one of its operations, or wants it approved.
     RehearsalRestricted,
+    /// A rehearsal can't start its next operation yet, or can't remove its ensemble.
+    RehearsalWaits,
+    /// A rehearsal has ended without a proof.
+    NotProven,
     /// The time is after the last shipped log segment, and the next one is due in this many
     /// seconds.
     NotShippedYet { wait_s: u32 },

@@ -18,6 +18,8 @@ pub struct Rehearsal {
     /// The temporary ensemble.
     pub target: EnsembleName,
     pub stage: RehearsalStage,
+    /// The operation that runs it. `None` if an earlier release did.
+    pub own_operation: Option<OperationId>,
     /// The restore, or before that the creation.
     pub operation: Option<OperationId>,
     pub proof: Option<Proof>,

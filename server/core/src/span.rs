@@ -40,8 +40,3 @@ pub fn backup(ensemble: &EnsembleName) -> Span {
 pub fn log_shipment(ensemble: &EnsembleName) -> Span {
     error_span!("log_shipment", ensemble.name = %ensemble)
 }
-
-/// The work between the operations of a rehearsal of an ensemble's restore.
-pub fn rehearsal(ensemble: &EnsembleName) -> Span {
-    error_span!("rehearsal", ensemble.name = %ensemble)
-}

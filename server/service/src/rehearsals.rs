@@ -6,6 +6,7 @@
 //!   at each of its operations.
 //! - No role reads the znodes of its ensemble, no stored credential applies to it, and it is never
 //!   backed up. Menagerie creates no other ensemble with such a name.
+//! - That ensemble is removed: also after a failure, an abort, or a pause that lasts.
 
 mod run;
 
@@ -19,21 +20,29 @@ use menagerie_core::{
 };
 use menagerie_kubernetes::Clusters;
 use menagerie_model::{
-    EnsembleName, Uid, Verb,
+    EnsembleName, OperationId, Timestamp, Uid, Verb,
     access::Scope,
-    actions::intent::Intent,
+    actions::{
+        data::{
+            DataChange, DataFact, DataIntent, DataStep, TreeLock,
+            rehearsals::{RehearsalFact, RehearsalIntent, RehearsalStep},
+        },
+        intent::Intent,
+    },
     audit::AuditAction,
     backups::BackupBlocker,
     error::AppError,
     form_field::{Field, FieldError},
     name::{self, MAX_LABEL_LEN, check_label},
-    plan::Plan,
+    operations::ControlRequest,
+    plan::{Guard, Plan},
     rehearsal::{MAX_EVERY_DAYS, Rehearsal, RehearsalSchedule, RehearsalStage},
     timestamp::{DAY, MINUTE},
 };
 use menagerie_state::FleetState;
 use menagerie_store::{
-    AuditIntent, RehearsalOwner, Store, StoredRehearsal, StoredRehearsalSchedule,
+    AuditIntent, BeginOptions, RehearsalOwner, RehearsalWrite, Store, StoredRehearsal,
+    StoredRehearsalSchedule, SubjectWrite,
 };
 use menagerie_view::backups::rehearsal::{self, RehearsalForm, Rehearsals};
 use serde_json::{Value, json};
@@ -43,7 +52,7 @@ use uuid::Uuid;
 use crate::{
     access::{AccessService, validate},
     actions::ActionService,
-    admission::AdmissionService,
+    admission::{AdmissionService, operation::DataPlan},
     audit::AuditService,
     backups::{BackupService, blocked},
     boxed,
@@ -54,6 +63,8 @@ use crate::{
 };
 
 const REMOVAL: Intent = Intent::Delete { volumes: true };
+/// A rehearsal that is paused for longer is aborted, because it may hold a copy of the data.
+const MAX_PAUSE_MS: i64 = 30 * MINUTE;
 
 /// Rehearses restores in temporary ensembles.
 #[derive(TypedBuilder)]
@@ -115,10 +126,8 @@ impl RehearsalService {
         }
         let new = self.new_rehearsal(owner, cx.actor.clone(), target);
         let intent = AuditIntent::new(cx, AuditAction::Rehearse, self.clock.now());
-        if !self.store.begin_rehearsal(&new, None, &describe(intent, &new)).await? {
-            return Err(blocked(BackupBlocker::RehearsalRunning));
-        }
-        Ok(new.rehearsal)
+        let id = self.begin(&new, None, intent).await?;
+        Ok(Rehearsal { own_operation: Some(id), ..new.rehearsal })
     }
 
     /// Sets the schedule, or removes it if the form has no interval. The next rehearsal is due one
@@ -184,14 +193,60 @@ impl RehearsalService {
             let target = temporary_ensemble(&owner.ensemble, &schedule.namespace);
             let new = self.new_rehearsal(owner, schedule.set_by, target);
             let next_due = now.plus_ms(i64::from(schedule.every_days) * DAY);
-            self.store
-                .begin_rehearsal(
-                    &new,
-                    Some(next_due),
-                    &describe(self.audit.internal_intent(AuditAction::Rehearse), &new),
-                )
-                .await?;
+            let intent = self.audit.internal_intent(AuditAction::Rehearse);
+            self.begin(&new, Some(next_due), intent).await?;
         }
+        Ok(())
+    }
+
+    /// Aborts the rehearsals whose pause has lasted, and gives an operation to those that have
+    /// none, as after an upgrade.
+    #[boxed]
+    pub async fn rescue_rehearsals(&self) -> Result<()> {
+        let before = self.clock.now().plus_ms(-MAX_PAUSE_MS);
+        for (id, ensemble) in self.store.paused_rehearsals(before).await? {
+            self.abort(&id, &ensemble).await?;
+        }
+        for stored in self.store.stranded_rehearsals().await? {
+            if self.state.is_listed(&stored.owner.ensemble.cluster) {
+                self.begin(&stored, None, self.audit.internal_intent(AuditAction::Rehearse))
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Records a rehearsal with its operation, and moves its schedule to `next_due`.
+    async fn begin(
+        &self,
+        stored: &StoredRehearsal,
+        next_due: Option<Timestamp>,
+        intent: AuditIntent,
+    ) -> Result<OperationId> {
+        let StoredRehearsal { owner, rehearsal, .. } = stored;
+        let (target, account) = (rehearsal.target.clone(), rehearsal.requested_by.clone());
+        let change = DataChange::Rehearsal(RehearsalIntent { target: target.clone() });
+        let lock = TreeLock { host: owner.ensemble.clone(), subtrees: Vec::new() };
+        let steps = [RehearsalStep::Create, RehearsalStep::Restore, RehearsalStep::Remove];
+        let fact = DataFact::Rehearsal(RehearsalFact::Copy { target, account });
+        let plan = self.admission.plan_data(DataPlan {
+            ensemble: owner.ensemble.clone(),
+            uid: owner.ensemble_uid.clone(),
+            intent: DataIntent { change, lock },
+            steps: steps.map(DataStep::Rehearsal).into(),
+            guards: vec![Guard::passes(fact)],
+            policy: None,
+        });
+        let write = RehearsalWrite { stored: stored.clone(), next_due };
+        let subject = Some(SubjectWrite::Rehearsal(Box::new(write)));
+        let options = BeginOptions { subject, ..BeginOptions::default() };
+        self.admission.record_operation(plan, &describe(intent, stored), &options).await
+    }
+
+    /// Aborts an operation in Menagerie's name, unless it has ended.
+    async fn abort(&self, id: &OperationId, ensemble: &EnsembleName) -> Result<()> {
+        let intent = self.audit.internal_intent(AuditAction::Abort).with_ensemble(ensemble);
+        self.store.set_control_request(id, ControlRequest::Abort, &intent).await?;
         Ok(())
     }
 
@@ -226,6 +281,7 @@ impl RehearsalService {
             requested_by,
             target,
             stage: RehearsalStage::Create,
+            own_operation: None,
             operation: None,
             proof: None,
             failure: None,

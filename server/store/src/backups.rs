@@ -23,7 +23,7 @@ pub use self::{
     log_chain::{LogChain, LogSegment},
     mode::BackupModes,
     quotas::SavedQuota,
-    rehearsal::{RehearsalOwner, StoredRehearsal, StoredRehearsalSchedule},
+    rehearsal::{RehearsalOwner, RehearsalWrite, StoredRehearsal, StoredRehearsalSchedule},
 };
 
 /// The time without progress after which a backup or restore counts as interrupted. Longer than any

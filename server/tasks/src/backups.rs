@@ -41,9 +41,6 @@ enum Format {
 /// Runs backups until cancelled. Does nothing if no archive is configured.
 pub(crate) async fn run(services: Services, stop: CancellationToken) {
     if services.backups().is_enabled() {
-        // A task of its own, because planning an operation takes much of a thread's stack.
-        let mut rehearsals = JoinSet::new();
-        rehearsals.spawn(rehearse(services.clone()));
         let portable = async {
             tokio::join!(check_older(&services), run_scheduled(&services, Format::Portable))
         };
@@ -55,7 +52,13 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             )
         };
         stop.run_until_cancelled(async {
-            tokio::join!(remove_abandoned_uploads(), refresh(&services), portable, Box::pin(exact))
+            tokio::join!(
+                remove_abandoned_uploads(),
+                refresh(&services),
+                schedule_rehearsals(&services),
+                portable,
+                Box::pin(exact)
+            )
         })
         .await;
     }
@@ -87,20 +90,15 @@ async fn check_older(services: &Services) {
     }
 }
 
-async fn rehearse(services: Services) {
+async fn schedule_rehearsals(services: &Services) {
     loop {
         if let Err(error) = services.rehearsals().begin_due_rehearsal().await {
             debug!("{}", error.chain());
         }
-        if !services
-            .rehearsals()
-            .advance_rehearsal()
-            .await
-            .inspect_err(|error| debug!("{}", error.chain()))
-            .unwrap_or(false)
-        {
-            sleep(REHEARSAL_POLL_INTERVAL).await;
+        if let Err(error) = services.rehearsals().rescue_rehearsals().await {
+            debug!("{}", error.chain());
         }
+        sleep(REHEARSAL_POLL_INTERVAL).await;
     }
 }
 

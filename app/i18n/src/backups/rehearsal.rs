@@ -1,9 +1,6 @@
 //! Messages about the rehearsals of restores.
 
-use menagerie_model::{
-    Timestamp,
-    rehearsal::{RehearsalSchedule, RehearsalStage},
-};
+use menagerie_model::{Timestamp, rehearsal::RehearsalSchedule};
 
 pub struct RehearsalMessages {
     pub title: &'static str,
@@ -12,7 +9,7 @@ pub struct RehearsalMessages {
     pub proven: &'static str,
     /// Takes the moment that was restored, and how long that took.
     pub proof: fn(Timestamp, &str) -> String,
-    pub stage: fn(RehearsalStage) -> Option<&'static str>,
+    pub follow: &'static str,
     pub failed: &'static str,
     pub details: &'static str,
     /// Takes the temporary ensemble.

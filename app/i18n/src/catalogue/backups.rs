@@ -408,6 +408,14 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             text!("The last rehearsal hasn't ended.", "上一次演练尚未结束。"),
             text!("The backups page shows what it waits for.", "备份页面会显示它在等待什么。"),
         ),
+        BackupBlocker::RehearsalWaits => (
+            text!("The rehearsal can't go on yet.", "演练暂时无法继续。"),
+            text!("The backups page shows what it waits for.", "备份页面会显示它在等待什么。"),
+        ),
+        BackupBlocker::NotProven => (
+            text!("The restore wasn't proven.", "恢复未通过验证。"),
+            text!("The backups page says why.", "原因见备份页面。"),
+        ),
         BackupBlocker::RehearsalRestricted => (
             text!(
                 "A policy of that namespace restricts creating, restarting, restoring or deleting \

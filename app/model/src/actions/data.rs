@@ -3,6 +3,7 @@
 //! They lock only the subtrees that they write, so they run beside each other, and beside the one
 //! operation that changes the members.
 
+pub mod rehearsals;
 pub mod tenants;
 pub mod znodes;
 
@@ -10,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use self::{
+    rehearsals::{RehearsalFact, RehearsalIntent, RehearsalStep},
     tenants::{TenantFact, TenantIntent, TenantStep},
     znodes::{ZnodeFact, ZnodeIntent, ZnodeStep},
 };
@@ -49,6 +51,7 @@ pub enum DataAction {
     ResizeTenant,
     RefreshTenant,
     DeleteTenant,
+    Rehearse,
 }
 
 impl DataAction {
@@ -64,6 +67,7 @@ impl DataAction {
             Self::ResizeTenant => (Verb::Scale, AuditAction::ResizeTenant),
             Self::RefreshTenant => (Verb::Admin, AuditAction::RefreshTenant),
             Self::DeleteTenant => (Verb::Delete, AuditAction::DeleteTenant),
+            Self::Rehearse => (Verb::Admin, AuditAction::Rehearse),
         };
         Descriptor::new(self.into_str(), verb, audit_action)
     }
@@ -87,6 +91,7 @@ pub struct DataIntent {
 pub enum DataChange {
     Znodes(ZnodeIntent),
     Tenant(TenantIntent),
+    Rehearsal(RehearsalIntent),
 }
 
 /// Subtrees that one operation at a time may write.
@@ -103,6 +108,7 @@ impl DataChange {
         match self {
             Self::Znodes(intent) => intent.action,
             Self::Tenant(intent) => intent.action(),
+            Self::Rehearsal(_) => DataAction::Rehearse,
         }
     }
 
@@ -111,6 +117,7 @@ impl DataChange {
         match self {
             Self::Znodes(intent) => intent.is_permitted(rights, ensemble),
             Self::Tenant(intent) => intent.is_permitted(rights, ensemble),
+            Self::Rehearsal(_) => rights.may(Verb::Admin, ensemble),
         }
     }
 
@@ -120,6 +127,7 @@ impl DataChange {
             Self::Znodes(intent) => intent.is_readable(rights, ensemble),
             // It names only the chroot, which every viewer of the tenant knows.
             Self::Tenant(_) => true,
+            Self::Rehearsal(intent) => rights.may(Verb::View, &intent.target),
         }
     }
 }
@@ -130,7 +138,7 @@ impl DataIntent {
         self.lock.subtrees.clear();
         match &mut self.change {
             DataChange::Znodes(intent) => intent.hide_paths(),
-            DataChange::Tenant(_) => {}
+            DataChange::Tenant(_) | DataChange::Rehearsal(_) => {}
         }
     }
 }
@@ -141,6 +149,7 @@ impl DataIntent {
 pub enum DataStep {
     Znodes(ZnodeStep),
     Tenant(TenantStep),
+    Rehearsal(RehearsalStep),
 }
 
 impl DataStep {
@@ -150,6 +159,7 @@ impl DataStep {
         match self {
             Self::Znodes(step) => matches!(step, ZnodeStep::Prepare),
             Self::Tenant(_) => true,
+            Self::Rehearsal(_) => false,
         }
     }
 }
@@ -160,4 +170,5 @@ impl DataStep {
 pub enum DataFact {
     Znodes(ZnodeFact),
     Tenant(TenantFact),
+    Rehearsal(RehearsalFact),
 }

@@ -5,7 +5,7 @@ use menagerie_model::{
     EnsembleName,
     backups::BackupState,
     form_field::Field as FormField,
-    rehearsal::{Rehearsal, RehearsalSchedule},
+    rehearsal::{Rehearsal, RehearsalSchedule, RehearsalStage},
 };
 use menagerie_routes as routes;
 use menagerie_view::{
@@ -61,13 +61,17 @@ fn row(page: &BackupsPage, rehearsal: &Rehearsal) -> AnyView {
         }),
         rehearsal.has_failed().then(|| text.failed.to_owned()),
         rehearsal.failure.as_ref().map(messages().request.cause),
-        (text.stage)(rehearsal.stage).map(str::to_owned),
         rehearsal.delay.as_ref().map(messages().request.cause),
         is_stuck.then(|| (text.leftovers)(&rehearsal.target.to_string())),
     ];
     let notes =
         notes.into_iter().flatten().map(|note| view! { <p class="soft">{note}</p> }).collect_view();
-    let operation = rehearsal.operation.as_ref().map(|id| routes::operation(id).to_string());
+    // Afterwards, the restore tells more than the rehearsal.
+    let (operation, label) = match rehearsal.stage {
+        RehearsalStage::Ended => (&rehearsal.operation, text.details),
+        _ => (&rehearsal.own_operation, text.follow),
+    };
+    let operation = operation.as_ref().map(|id| routes::operation(id).to_string());
     let at = rehearsal.began_at;
     erased(view! {
         <li>
@@ -79,7 +83,7 @@ fn row(page: &BackupsPage, rehearsal: &Rehearsal) -> AnyView {
                 .map(|href| {
                     view! {
                         <a class="btn s" href=href>
-                            {text.details}
+                            {label}
                         </a>
                     }
                 })}

@@ -1,5 +1,5 @@
-//! Moves a rehearsal on: starts its creation, its restore and its deletion, each once the one
-//! before has ended.
+//! Runs the steps of a rehearsal: starts its creation, its restore and its deletion, each once the
+//! one before has ended.
 //!
 //! The operations themselves show which have been started, so a replica that dies before it saves
 //! its progress repeats none.
@@ -9,11 +9,12 @@ use std::time::Duration;
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
-    span,
 };
+use menagerie_engine::work::{StepError, StepResult, Work};
 use menagerie_model::{
-    EnsembleName, Operation, Timestamp, Verb,
-    actions::{ActionKind, intent::Intent, restore::RestoreFact},
+    EnsembleName, Operation, Verb,
+    actions::{ActionKind, data::rehearsals::RehearsalStep, intent::Intent, restore::RestoreFact},
+    backups::BackupBlocker,
     error::AppError,
     operations::{ControlRequest, OperationState},
     plan::{GuardFact, Plan},
@@ -23,16 +24,15 @@ use menagerie_model::{
 };
 use menagerie_store::StoredRehearsal;
 use tokio::time::timeout;
-use tracing::{Instrument, info, warn};
+use tracing::{info, warn};
 
 use super::{REMOVAL, RehearsalService};
-use crate::{admission::to_cause, boxed};
+use crate::{admission::to_cause, backups::blocked, boxed};
 
-const CLAIM_MS: i64 = MINUTE;
-/// Shorter than the claim, so that no two replicas start an operation.
+/// A pause, an abort and a shutdown wait for as long.
 const ADVANCE_TIMEOUT: Duration = Duration::from_secs(45);
-const POLL_MS: i64 = 2_000;
-const RETRY_MS: i64 = 15_000;
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
+const RETRY_DELAY: Duration = Duration::from_secs(15);
 /// A shorter wait, as for another replica's cache, is no news.
 const SILENT_WAIT_MS: i64 = 30_000;
 /// How long a rehearsal waits for something that may pass, and for a maintenance window.
@@ -44,36 +44,87 @@ const DELETION_RETRY_MS: i64 = 10 * MINUTE;
 const WATCH_LAG_MS: i64 = 10_000;
 
 impl RehearsalService {
-    /// Moves on one rehearsal that is due. Returns whether there was one.
+    /// A step that can't prove the restore fails only once the temporary ensemble is removed.
     #[boxed]
-    pub async fn advance_rehearsal(&self) -> Result<bool> {
-        let now = self.clock.now();
-        let claimed_until = now.plus_ms(CLAIM_MS);
-        // A replica that hasn't listed a cluster yet would take its ensembles for deleted.
-        let clusters: Vec<String> = self
-            .clusters
-            .iter()
-            .map(|cluster| cluster.name().to_owned())
-            .filter(|name| self.state.is_listed(name))
-            .collect();
-        let Some(stored) = self.store.claim_rehearsal(now, claimed_until, &clusters).await? else {
-            return Ok(false);
+    pub async fn run_step(&self, work: &Work, step: RehearsalStep) -> StepResult {
+        let rehearsal = Box::pin(self.advance(work, false)).await?;
+        let stage = match step {
+            RehearsalStep::Create => RehearsalStage::Create,
+            RehearsalStep::Restore => RehearsalStage::Restore,
+            RehearsalStep::Remove => RehearsalStage::Remove,
         };
-        let span = span::rehearsal(&stored.owner.ensemble);
-        self.advance_claimed_rehearsal(stored, now, claimed_until).instrument(span).await?;
-        Ok(true)
+        if !rehearsal.has_failed() && rehearsal.stage > stage {
+            Ok(())
+        } else if rehearsal.stage == RehearsalStage::Ended {
+            Err(StepError::Failed(blocked(BackupBlocker::NotProven)))
+        } else {
+            Err(to_wait(rehearsal))
+        }
     }
 
-    async fn advance_claimed_rehearsal(
-        &self,
-        mut stored: StoredRehearsal,
-        now: Timestamp,
-        claimed_until: Timestamp,
-    ) -> Result<()> {
+    /// Aborts the creation or the restore, and removes the temporary ensemble.
+    #[boxed]
+    pub async fn clean_up(&self, work: &Work) -> StepResult {
+        let rehearsal = Box::pin(self.advance(work, true)).await?;
+        // The rehearsal stays open, and gets another operation if its cluster comes back.
+        let is_cluster_removed =
+            self.clusters.is_complete() && !self.lookup.watches(&work.ensemble.cluster);
+        if rehearsal.stage == RehearsalStage::Ended || is_cluster_removed {
+            Ok(())
+        } else {
+            Err(to_wait(rehearsal))
+        }
+    }
+
+    /// Moves the rehearsal on, and returns it as it is then. No error ends its operation.
+    async fn advance(&self, work: &Work, gives_up: bool) -> StepResult<Rehearsal> {
+        self.try_advance(work, gives_up).await.map_err(|error| {
+            warn!(error = error.chain(), "could not continue a rehearsal, and will try again");
+            StepError::Wait { delay: RETRY_DELAY, cause: Some(error.kind) }
+        })
+    }
+
+    async fn try_advance(&self, work: &Work, gives_up: bool) -> Result<Rehearsal> {
+        let is_own = |stored: &StoredRehearsal| {
+            stored.rehearsal.own_operation.as_ref() == Some(&work.lease.operation)
+        };
+        let found = self.store.rehearsals(&work.plan.uid).await?.into_iter().find(is_own);
+        let mut stored = found.ok_or_else(|| Error::internal("could not find a rehearsal"))?;
+        if stored.rehearsal.stage == RehearsalStage::Ended {
+            return Ok(stored.rehearsal);
+        }
         let last = match self.store.last_rehearsal_operation(&stored).await? {
             Some(id) => self.store.find_operation(&id).await?,
             None => None,
         };
+        if gives_up && stored.rehearsal.stage < RehearsalStage::Remove {
+            if let Some(Operation { row, .. }) = &last
+                && row.action != ActionKind::Delete
+            {
+                self.abort(&row.id, &row.ensemble).await?;
+            }
+            stored.rehearsal.stage = RehearsalStage::Remove;
+        }
+        // A replica that hasn't listed the cluster yet would take its ensembles for deleted.
+        if self.state.is_listed(&work.ensemble.cluster) {
+            self.continue_after(&mut stored, last).await?;
+        }
+        self.store.save_rehearsal(&work.lease, &stored.rehearsal, self.clock.now()).await?;
+        if let (RehearsalStage::Ended, Some(proof)) =
+            (stored.rehearsal.stage, stored.rehearsal.proof)
+        {
+            info!(ensemble = %stored.owner.ensemble, proof.duration_ms, "proved a restore");
+        }
+        Ok(stored.rehearsal)
+    }
+
+    /// Follows the rehearsal's last operation, and starts the next once that has ended.
+    async fn continue_after(
+        &self,
+        stored: &mut StoredRehearsal,
+        last: Option<Operation>,
+    ) -> Result<()> {
+        let now = self.clock.now();
         if let Some(operation) = &last {
             follow(&mut stored.rehearsal, operation);
         }
@@ -84,7 +135,7 @@ impl RehearsalService {
             stored.rehearsal.delay =
                 Some(AppError::Busy { operation: paused.row.id.clone() }.into());
             if now.ms() - paused.row.requested_at.ms() >= MAX_WAIT_MS
-                && let Ok(cx) = self.rehearsal_context(&stored).await
+                && let Ok(cx) = self.rehearsal_context(stored).await
             {
                 self.operations
                     .control_operation(&cx, &paused.row.id, ControlRequest::Abort)
@@ -93,7 +144,7 @@ impl RehearsalService {
         } else if last.as_ref().is_none_or(|operation| operation.row.ended_at.is_some()) {
             let started = timeout(
                 ADVANCE_TIMEOUT,
-                Box::pin(self.start_next_operation(&mut stored, last.as_ref())),
+                Box::pin(self.start_next_operation(stored, last.as_ref())),
             )
             .await;
             let started =
@@ -104,19 +155,6 @@ impl RehearsalService {
             if let Err(cause) = started {
                 wait_or_fail(&mut stored.rehearsal, cause, now.ms() - waits_since.ms());
             }
-        }
-        let pause_ms = if stored.rehearsal.is_progressing() { POLL_MS } else { RETRY_MS };
-        self.store
-            .save_rehearsal(&stored, claimed_until, self.clock.now().plus_ms(pause_ms))
-            .await?;
-        match (stored.rehearsal.stage, stored.rehearsal.proof) {
-            (RehearsalStage::Ended, Some(proof)) => {
-                info!(ensemble = %stored.owner.ensemble, proof.duration_ms, "proved a restore")
-            }
-            (RehearsalStage::Ended, None) => {
-                warn!(ensemble = %stored.owner.ensemble, "could not prove a restore in a rehearsal")
-            }
-            _ => {}
         }
         Ok(())
     }
@@ -249,6 +287,20 @@ impl RehearsalService {
         }
         self.admission.admit(cx, plan.policy.as_ref()).map(drop).map_err(to_cause)
     }
+}
+
+/// The backups page has the causes that an operation's page couldn't hide from those who may not
+/// view the temporary ensemble.
+fn to_wait(rehearsal: Rehearsal) -> StepError {
+    if rehearsal.is_progressing() {
+        return StepError::Wait { delay: POLL_INTERVAL, cause: None };
+    }
+    let cause = match rehearsal.delay {
+        Some(Cause::Refused { error }) => *error,
+        Some(Cause::OutsideWindow { until }) => AppError::OutsideWindow { until },
+        _ => AppError::BackupBlocked { blocker: BackupBlocker::RehearsalWaits },
+    };
+    StepError::Wait { delay: RETRY_DELAY, cause: Some(cause) }
 }
 
 /// Takes over what the rehearsal's newest operation tells.

@@ -4,14 +4,21 @@ mod schedule;
 
 use menagerie_model::{
     EnsembleName, OperationId, Timestamp, Uid,
+    backups::BackupBlocker,
+    error::AppError,
     rehearsal::{Proof, Rehearsal, RehearsalSchedule, RehearsalStage},
     requests::Cause,
 };
 use serde_json::{Value, json};
+use sqlx::PgConnection;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::{AuditIntent, Error, Result, Store, audit::append_done, error::run_query};
+use crate::{
+    Error, Leaseholder, Result, Store,
+    error::run_query,
+    operations::{Written, is_held, parse_uuid, refused},
+};
 
 /// The number of rehearsals that are kept for each ensemble, beside its last proven one.
 const KEPT_REHEARSALS: i64 = 10;
@@ -38,65 +45,81 @@ pub struct StoredRehearsalSchedule {
     pub schedule: RehearsalSchedule,
 }
 
-impl Store {
-    /// Records a rehearsal with its audit row, and moves its schedule to `next_due`. Returns
-    /// `false` if the last one hasn't ended.
-    pub async fn begin_rehearsal(
-        &self,
-        new: &StoredRehearsal,
-        next_due: Option<Timestamp>,
-        intent: &AuditIntent,
-    ) -> Result<bool> {
-        let StoredRehearsal { id, owner, rehearsal } = new;
-        run_query("begin a rehearsal", async {
-            let mut tx = self.begin().await?;
-            let insert = sqlx::query!(
-                "insert into rehearsal (id, cluster, namespace, ensemble, ensemble_uid, began_at,
-                   account, token, requested_by,
-                     target_namespace, target_name, stage, due_at)
-                 values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, 'create', $6)
-                 on conflict do nothing",
-                id,
-                owner.ensemble.cluster,
-                owner.ensemble.namespace,
-                owner.ensemble.name,
-                owner.ensemble_uid.as_str(),
-                rehearsal.began_at.to_datetime(),
-                owner.account,
-                owner.token,
-                rehearsal.requested_by,
-                rehearsal.target.namespace,
-                rehearsal.target.name,
-            );
-            if insert.execute(&mut *tx).await?.rows_affected() == 0 {
-                return Ok(false);
-            }
-            let tidy = sqlx::query!(
-                "with moved as (update rehearsal_schedule set due_at = $2
-                   where ensemble_uid = $1 and $2::timestamptz is not null)
-                 delete from rehearsal where ensemble_uid = $1 and stage = 'ended'
-                 and id not in (select id from rehearsal where ensemble_uid = $1
-                   order by began_at desc limit $3)
-                 and id not in (select id from rehearsal
-                   where ensemble_uid = $1 and point is not null order by began_at desc limit 1)",
-                owner.ensemble_uid.as_str(),
-                next_due.map(Timestamp::to_datetime),
-                KEPT_REHEARSALS,
-            );
-            tidy.execute(&mut *tx).await?;
-            append_done(&mut tx, intent).await?;
-            tx.commit().await.map(|()| true)
-        })
-        .await
-    }
+/// What the beginning of an operation writes to its rehearsal.
+#[derive(Clone, Debug)]
+pub struct RehearsalWrite {
+    /// A new rehearsal, or an open one that has no open operation.
+    pub stored: StoredRehearsal,
+    /// The time to which its schedule moves.
+    pub next_due: Option<Timestamp>,
+}
 
+impl RehearsalWrite {
+    /// Refuses if the ensemble's last rehearsal still runs.
+    pub(crate) async fn apply(
+        &self,
+        tx: &mut PgConnection,
+        operation: Uuid,
+        now: Timestamp,
+    ) -> Written {
+        let StoredRehearsal { id, owner, rehearsal } = &self.stored;
+        let resume = sqlx::query!(
+            "update rehearsal set own_operation = $2, advanced_at = $3
+             where id = $1 and stage <> 'ended' and own_operation is not distinct from $4",
+            id,
+            operation,
+            now.to_datetime(),
+            rehearsal.own_operation.as_ref().and_then(parse_uuid),
+        );
+        if resume.execute(&mut *tx).await?.rows_affected() > 0 {
+            return Ok(Ok(()));
+        }
+        let insert = sqlx::query!(
+            "insert into rehearsal (id, cluster, namespace, ensemble, ensemble_uid, began_at,
+               account, token, requested_by, target_namespace, target_name, stage, advanced_at,
+               own_operation)
+             values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, 'create', $6, $12)
+             on conflict do nothing",
+            id,
+            owner.ensemble.cluster,
+            owner.ensemble.namespace,
+            owner.ensemble.name,
+            owner.ensemble_uid.as_str(),
+            rehearsal.began_at.to_datetime(),
+            owner.account,
+            owner.token,
+            rehearsal.requested_by,
+            rehearsal.target.namespace,
+            rehearsal.target.name,
+            operation,
+        );
+        if insert.execute(&mut *tx).await?.rows_affected() == 0 {
+            return refused(AppError::BackupBlocked { blocker: BackupBlocker::RehearsalRunning });
+        }
+        let tidy = sqlx::query!(
+            "with moved as (update rehearsal_schedule set due_at = $2
+               where ensemble_uid = $1 and $2::timestamptz is not null)
+             delete from rehearsal where ensemble_uid = $1 and stage = 'ended'
+             and id not in (select id from rehearsal where ensemble_uid = $1
+               order by began_at desc limit $3)
+             and id not in (select id from rehearsal
+               where ensemble_uid = $1 and point is not null order by began_at desc limit 1)",
+            owner.ensemble_uid.as_str(),
+            self.next_due.map(Timestamp::to_datetime),
+            KEPT_REHEARSALS,
+        );
+        tidy.execute(tx).await.map(|_| Ok(()))
+    }
+}
+
+impl Store {
     /// Lists an ensemble's rehearsals, newest first.
     pub async fn rehearsals(&self, ensemble_uid: &Uid) -> Result<Vec<StoredRehearsal>> {
         let query = sqlx::query_as!(
             Row,
             "select id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token,
-               requested_by, target_namespace, target_name,
-                 stage, operation, point, duration_ms, failure, delay, has_leftovers
+               requested_by, target_namespace, target_name, stage, own_operation, operation, point,
+               duration_ms, failure, delay, has_leftovers
              from rehearsal where ensemble_uid = $1 order by began_at desc",
             ensemble_uid.as_str(),
         );
@@ -107,59 +130,75 @@ impl Store {
             .collect()
     }
 
-    /// Claims a due rehearsal in one of `clusters`. Other replicas leave it alone before `until`.
-    pub async fn claim_rehearsal(
-        &self,
-        now: Timestamp,
-        until: Timestamp,
-        clusters: &[String],
-    ) -> Result<Option<StoredRehearsal>> {
+    /// Lists the open rehearsals that have no open operation.
+    pub async fn stranded_rehearsals(&self) -> Result<Vec<StoredRehearsal>> {
         let query = sqlx::query_as!(
             Row,
-            "update rehearsal set due_at = $2
-             where id = (select id from rehearsal where stage <> 'ended' and due_at <= $1
-               and cluster = any($3)
-                         order by due_at limit 1 for update skip locked)
-             returning id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token,
-               requested_by, target_namespace,
-                 target_name, stage, operation, point, duration_ms, failure, delay, has_leftovers",
-            now.to_datetime(),
-            until.to_datetime(),
-            clusters,
+            "select id, cluster, namespace, ensemble, ensemble_uid, began_at, account, token,
+               requested_by, target_namespace, target_name, stage, own_operation, operation, point,
+               duration_ms, failure, delay, has_leftovers
+             from rehearsal r where stage <> 'ended' and not exists (
+               select from operation o where o.id = r.own_operation and o.ended_at is null)",
         );
-        run_query("claim a rehearsal", query.fetch_optional(&self.pool))
+        run_query("look for stranded rehearsals", query.fetch_all(&self.pool))
             .await?
+            .into_iter()
             .map(Row::into_stored)
-            .transpose()
+            .collect()
     }
 
-    /// Saves a rehearsal's progress, unless another replica has taken over the claim that lasted
-    /// until `claimed_until`.
+    /// Lists the operations of the rehearsals that have been paused since before this time, each
+    /// with its ensemble.
+    pub async fn paused_rehearsals(
+        &self,
+        before: Timestamp,
+    ) -> Result<Vec<(OperationId, EnsembleName)>> {
+        let query = sqlx::query!(
+            "select o.id, o.cluster, o.namespace, o.ensemble
+             from rehearsal r join operation o on o.id = r.own_operation
+             where r.stage <> 'ended' and r.advanced_at < $1
+               and o.state = 'paused' and o.wish is null",
+            before.to_datetime(),
+        );
+        let rows = run_query("look for paused rehearsals", query.fetch_all(&self.pool)).await?;
+        let paused = rows.into_iter().map(|row| {
+            let ensemble = EnsembleName::new(row.cluster, row.namespace, row.ensemble);
+            (OperationId(row.id.to_string()), ensemble)
+        });
+        Ok(paused.collect())
+    }
+
+    /// Saves a rehearsal's progress, unless the engine no longer holds its operation.
     pub async fn save_rehearsal(
         &self,
-        stored: &StoredRehearsal,
-        claimed_until: Timestamp,
-        due_at: Timestamp,
+        lease: &Leaseholder,
+        rehearsal: &Rehearsal,
+        now: Timestamp,
     ) -> Result<()> {
-        let rehearsal = &stored.rehearsal;
-        let query = sqlx::query!(
-            "update rehearsal
-             set stage = $3, due_at = $4, operation = $5, point = $6, duration_ms = $7,
-               failure = $8, delay = $9,
-                 has_leftovers = $10
-             where id = $1 and due_at = $2",
-            stored.id,
-            claimed_until.to_datetime(),
-            rehearsal.stage.into_str(),
-            (rehearsal.stage != RehearsalStage::Ended).then(|| due_at.to_datetime()),
-            rehearsal.operation.as_ref().map(|id| id.0.as_str()),
-            rehearsal.proof.map(|proof| proof.point.to_datetime()),
-            rehearsal.proof.map(|proof| proof.duration_ms.cast_signed()),
-            rehearsal.failure.as_ref().map(|cause| json!(cause)),
-            rehearsal.delay.as_ref().map(|cause| json!(cause)),
-            rehearsal.has_leftovers,
-        );
-        run_query("save a rehearsal", query.execute(&self.pool)).await.map(drop)
+        run_query("save a rehearsal", async {
+            let mut tx = self.begin().await?;
+            if !is_held(&mut tx, lease).await? {
+                return Ok(());
+            }
+            let query = sqlx::query!(
+                "update rehearsal
+                 set stage = $2, advanced_at = $3, operation = $4, point = $5, duration_ms = $6,
+                   failure = $7, delay = $8, has_leftovers = $9
+                 where own_operation = $1",
+                parse_uuid(&lease.operation),
+                rehearsal.stage.into_str(),
+                now.to_datetime(),
+                rehearsal.operation.as_ref().map(|id| id.0.as_str()),
+                rehearsal.proof.map(|proof| proof.point.to_datetime()),
+                rehearsal.proof.map(|proof| proof.duration_ms.cast_signed()),
+                rehearsal.failure.as_ref().map(|cause| json!(cause)),
+                rehearsal.delay.as_ref().map(|cause| json!(cause)),
+                rehearsal.has_leftovers,
+            );
+            query.execute(&mut *tx).await?;
+            tx.commit().await
+        })
+        .await
     }
 
     /// Returns the newest operation that a rehearsal has started.
@@ -210,6 +249,7 @@ struct Row {
     target_namespace: String,
     target_name: String,
     stage: String,
+    own_operation: Option<Uuid>,
     operation: Option<String>,
     point: Option<OffsetDateTime>,
     duration_ms: Option<i64>,
@@ -233,6 +273,7 @@ impl Row {
             ),
             stage: stage
                 .ok_or(Error::Unreadable { what: "the stage of a rehearsal", value: self.stage })?,
+            own_operation: self.own_operation.map(|id| OperationId(id.to_string())),
             operation: self.operation.map(OperationId),
             proof: self
                 .point

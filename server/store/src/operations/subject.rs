@@ -4,11 +4,12 @@ use menagerie_model::{Timestamp, error::AppError};
 use sqlx::{PgConnection, types::Uuid};
 
 use super::BeginError;
-use crate::TenantWrite;
+use crate::{RehearsalWrite, TenantWrite};
 
 #[derive(Clone, Debug)]
 pub enum SubjectWrite {
     Tenant(Box<TenantWrite>),
+    Rehearsal(Box<RehearsalWrite>),
 }
 
 /// After a refusal, the caller must roll back.
@@ -18,6 +19,7 @@ impl SubjectWrite {
     pub(super) async fn apply(&self, tx: &mut PgConnection, id: Uuid, now: Timestamp) -> Written {
         match self {
             Self::Tenant(write) => write.apply(tx, id, now).await,
+            Self::Rehearsal(write) => write.apply(tx, id, now).await,
         }
     }
 }

@@ -51,6 +51,7 @@ impl menagerie_engine::services::Services for EngineServices {
         match step {
             DataStep::Znodes(step) => self.0.znodes().run_step(work, *step).await,
             DataStep::Tenant(step) => self.0.tenants().run_step(work, *step).await,
+            DataStep::Rehearsal(step) => self.0.rehearsals().run_step(work, *step).await,
         }
     }
 
@@ -59,6 +60,7 @@ impl menagerie_engine::services::Services for EngineServices {
             // What was written stays, and can be undone.
             Some(DataChange::Znodes(_)) | None => Ok(()),
             Some(DataChange::Tenant(intent)) => self.0.tenants().clean_up(work, intent).await,
+            Some(DataChange::Rehearsal(_)) => self.0.rehearsals().clean_up(work).await,
         }
     }
 

@@ -4,8 +4,10 @@ use std::fs;
 
 use kube::api::ListParams;
 use menagerie_model::{
+    Operation,
     audit::AuditAction,
     backups::exact::file_name,
+    operations::{ControlRequest, OperationState},
     rehearsal::{Rehearsal, RehearsalSchedule, RehearsalStage},
     requests::Cause,
     self_service::policy::{Policy, PolicyAction, Rule},
@@ -14,7 +16,11 @@ use menagerie_store::{AuditIntent, RehearsalOwner};
 use serde_json::json;
 
 use super::*;
-use crate::support::{credentials, users::signed_in_user};
+use crate::support::{
+    credentials,
+    operations::{wait_for_end, wait_for_state},
+    users::signed_in_user,
+};
 
 impl Fixture {
     async fn wait_for_rehearsal(
@@ -202,6 +208,11 @@ async fn rehearsal_proves_only_what_can_be_restored() {
         .await;
     assert!(failed.has_failed() && failed.operation.is_some(), "{failed:?}");
     fixture.assert_nothing_is_left(&failed.target).await;
+    let row = wait_for_end(services, &failed.own_operation.unwrap(), 30).await.row;
+    assert_eq!(
+        (&row.ensemble, row.action.into_str(), row.state),
+        (&name, "rehearse", OperationState::Failed)
+    );
     let states: Vec<Value> = client.get(&endpoint).await.1["items"]
         .as_array()
         .unwrap()
@@ -233,4 +244,27 @@ async fn rehearsal_proves_only_what_can_be_restored() {
     };
     let refused = fixture.wait_for_rehearsal("it is refused", is_refused).await;
     assert_eq!((refused.failure, refused.operation), (Some(Cause::RequesterLostRights), None));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn rehearsal_whose_pause_lasts_is_aborted_and_leaves_nothing() {
+    let fixture = Fixture::new(1).await;
+    let (services, name) = (fixture.services(), fixture.name());
+    back_up(&fixture.server, &name).await;
+    let id = services.rehearsals().rehearse(&admin(), &name, "").await.unwrap().own_operation;
+    let id = id.unwrap();
+    let begun =
+        fixture.wait_for_rehearsal("it creates", |rehearsal| rehearsal.operation.is_some()).await;
+    services.operations().control_operation(&admin(), &id, ControlRequest::Pause).await.unwrap();
+    wait_for_state(services, &id, 60, |operation: &Operation| {
+        operation.row.state == OperationState::Paused
+    })
+    .await;
+
+    sqlx::query("update rehearsal set advanced_at = advanced_at - interval '1 hour'")
+        .execute(&fixture.database.pool)
+        .await
+        .unwrap();
+    assert_eq!(wait_for_end(services, &id, 300).await.row.state, OperationState::Aborted);
+    fixture.assert_nothing_is_left(&begun.target).await;
 }

@@ -1,5 +1,6 @@
 //! The names, steps and facts of data operations.
 
+mod rehearsals;
 mod tenants;
 mod znodes;
 
@@ -21,6 +22,7 @@ pub const fn name(action: DataAction) -> &'static str {
         DataAction::ResizeTenant => text!("Change the quota", "修改配额"),
         DataAction::RefreshTenant => text!("Refresh tenant", "刷新租户"),
         DataAction::DeleteTenant => text!("Delete tenant", "删除租户"),
+        DataAction::Rehearse => text!("Rehearse a restore", "演练恢复"),
     }
 }
 
@@ -37,6 +39,7 @@ pub const fn done(action: DataAction) -> &'static str {
         DataAction::ResizeTenant => text!("Quota changed", "已修改配额"),
         DataAction::RefreshTenant => text!("Tenant refreshed", "已刷新租户"),
         DataAction::DeleteTenant => text!("Tenant deleted", "已删除租户"),
+        DataAction::Rehearse => text!("Restore proven", "恢复已验证"),
     }
 }
 
@@ -47,7 +50,9 @@ pub fn title(change: &DataChange) -> String {
             Some(path) => message!("{action} in {NAME} at {path}", "{action} {NAME} 的 {path}"),
             None => message!("{action} in {NAME}", "{action} {NAME}"),
         },
-        DataChange::Tenant(_) => message!("{action}: {NAME}", "{action}：{NAME}"),
+        DataChange::Tenant(_) | DataChange::Rehearsal(_) => {
+            message!("{action}: {NAME}", "{action}：{NAME}")
+        }
     }
 }
 
@@ -55,6 +60,7 @@ pub fn step(step: &DataStep) -> String {
     match step {
         DataStep::Znodes(step) => znodes::step(*step).into(),
         DataStep::Tenant(step) => tenants::step(*step).into(),
+        DataStep::Rehearsal(step) => rehearsals::step(*step).into(),
     }
 }
 
@@ -62,6 +68,7 @@ pub fn step_note(step: &DataStep) -> String {
     match step {
         DataStep::Znodes(step) => znodes::step_note(*step).into(),
         DataStep::Tenant(step) => tenants::step_note(*step).into(),
+        DataStep::Rehearsal(step) => rehearsals::step_note(*step).into(),
     }
 }
 
@@ -69,6 +76,7 @@ pub fn guard(fact: &DataFact) -> String {
     match fact {
         DataFact::Znodes(fact) => znodes::guard(fact),
         DataFact::Tenant(fact) => tenants::guard(fact),
+        DataFact::Rehearsal(fact) => rehearsals::guard(fact),
     }
 }
 
@@ -76,5 +84,6 @@ pub fn guard_note(fact: &DataFact) -> Option<String> {
     match fact {
         DataFact::Znodes(fact) => znodes::guard_note(fact),
         DataFact::Tenant(fact) => tenants::guard_note(fact),
+        DataFact::Rehearsal(_) => None,
     }
 }

@@ -1,5 +1,3 @@
-use menagerie_model::rehearsal::RehearsalStage;
-
 use crate::backups::rehearsal::RehearsalMessages;
 
 pub const REHEARSAL: RehearsalMessages = RehearsalMessages {
@@ -17,18 +15,7 @@ pub const REHEARSAL: RehearsalMessages = RehearsalMessages {
             point.format_utc()
         )
     },
-    stage: |stage| match stage {
-        RehearsalStage::Create => {
-            Some(text!("Creating the temporary ensemble.", "正在创建临时集群。"))
-        }
-        RehearsalStage::Restore => {
-            Some(text!("Restoring into the temporary ensemble.", "正在恢复到临时集群。"))
-        }
-        RehearsalStage::Remove => {
-            Some(text!("Removing the temporary ensemble.", "正在删除临时集群。"))
-        }
-        RehearsalStage::Ended => None,
-    },
+    follow: text!("Follow the operation", "查看操作进度"),
     failed: text!("The restore wasn't proven.", "恢复未通过验证。"),
     details: text!("Details", "详情"),
     leftovers: |name| {

@@ -103,6 +103,7 @@ impl From<DataAction> for PolicyAction {
             DataAction::ResizeTenant => Self::Scale,
             DataAction::RefreshTenant => Self::Repair,
             DataAction::DeleteTenant => Self::Delete,
+            DataAction::Rehearse => Self::Restore,
         }
     }
 }
