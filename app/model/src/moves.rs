@@ -9,12 +9,15 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
 pub use self::{
-    check::{InexactReason, MoveCheck, MoveFact, MoveMethod, check_counters, check_target},
+    check::{MoveCheck, check_counters, check_target},
     compared::{ComparedZnodes, Creations},
     own_writes::OwnWrites,
 };
-pub use crate::move_blocker::{ListedPaths, MoveBlocker};
 use crate::{EnsembleName, OperationId, Timestamp, Zxid, requests::Cause};
+pub use crate::{
+    actions::data::moves::{InexactReason, MoveFact, MoveMethod},
+    move_blocker::{ListedPaths, MoveBlocker},
+};
 
 /// The most clients that a move remembers or lists.
 pub const MAX_CLIENTS: usize = 100;

@@ -3,6 +3,7 @@
 //! They lock only the subtrees that they write, so they run beside each other, and beside the one
 //! operation that changes the members.
 
+pub mod moves;
 pub mod rehearsals;
 pub mod tenants;
 pub mod znodes;
