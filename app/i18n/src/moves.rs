@@ -24,7 +24,7 @@ pub struct MoveMessages {
     pub copy_again: &'static str,
     pub copy_again_hint: &'static str,
     pub cancel_hint: &'static str,
-    pub progress: fn(u64) -> String,
+    pub follow: &'static str,
     pub restore: &'static str,
     /// Each takes a number of znodes and a duration.
     pub rehearsed: fn(u64, &str) -> String,

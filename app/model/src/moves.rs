@@ -91,7 +91,7 @@ pub enum MoveStage {
 }
 
 impl MoveStage {
-    /// Returns whether a replica is copying, or will.
+    /// Returns whether an operation is rehearsing or copying.
     pub const fn is_working(self) -> bool {
         matches!(self, Self::Rehearsing | Self::Copying)
     }
@@ -126,6 +126,14 @@ impl Move {
             (stage, MoveControl::Cancel) if !stage.has_ended() => Some(MoveStage::Cancelled),
             _ => None,
         }
+    }
+
+    /// Ends a rehearsal or a copy that hasn't succeeded, at a stage from which the user can go on.
+    pub fn fail(&mut self, cause: Cause) {
+        // `copy` is cleared before the first write. If it is still set, the target has that copy
+        // intact.
+        self.stage = if self.copy.is_some() { MoveStage::Switching } else { MoveStage::Waiting };
+        self.failure = Some(cause);
     }
 
     pub fn remember_clients(&mut self, names: impl IntoIterator<Item = String>) {

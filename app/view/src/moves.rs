@@ -1,7 +1,7 @@
 //! The page that moves an ensemble's znodes into another.
 
 use menagerie_model::{
-    EnsembleName, Timestamp,
+    EnsembleName, OperationId, Timestamp,
     moves::{Move, MoveCheck, MoveMethod},
     plan::GuardOutcome,
     requests::Cause,
@@ -53,6 +53,8 @@ impl MovePlan {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct MoveStatus {
     pub state: Move,
+    /// The operation of the newest rehearsal or copy.
+    pub own_operation: Option<OperationId>,
     /// The znodes that the running pass over the source has read.
     pub progress: u64,
     /// `None` while the move doesn't wait for the user.

@@ -34,6 +34,11 @@ impl Work {
         self.count.send_replace(Some(Count { done, total }));
     }
 
+    /// Returns whether the engine waits for the step to call [`Self::stop_if_asked`].
+    pub fn is_asked_to_stop(&self) -> bool {
+        *self.is_stopping.borrow()
+    }
+
     /// Marks a moment at which no write has an unknown outcome. Never returns if the operation is
     /// to stop.
     pub async fn stop_if_asked(&self) {

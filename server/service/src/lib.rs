@@ -19,7 +19,6 @@ pub mod admission;
 pub mod alerts;
 pub mod audit;
 pub mod backups;
-mod claim;
 pub mod clients;
 pub mod clusters;
 mod encrypted_files;

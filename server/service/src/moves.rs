@@ -1,4 +1,4 @@
-//! Begins moves. [`plan`] checks them first, [`run`] does their copying, [`control`] takes them
+//! Begins moves. [`plan`] checks them first, [`run`] runs their operations, [`control`] takes them
 //! from stage to stage, and [`status`] shows them.
 //!
 //! # Invariants
@@ -9,6 +9,7 @@
 //! - A copy is refused if the target has clients, or if it would replace what someone else has
 //!   written there.
 //! - A move isn't finished while the source has a write that the target lacks.
+//! - However its operation ends, a move is at a stage from which its user can go on.
 
 mod control;
 mod plan;
@@ -25,30 +26,42 @@ use menagerie_core::{
 use menagerie_kubernetes::Clusters;
 use menagerie_model::{
     EnsembleName, OperationId, Uid, Verb, Zxid,
+    actions::data::{
+        DataAction, DataChange, DataFact, DataIntent, DataStep,
+        moves::{MoveIntent, MovePlanFact, MoveStep},
+    },
     audit::AuditAction,
     error::AppError,
-    moves::{Move, MoveBlocker, MoveMethod, MoveStage, OwnWrites},
+    moves::{Move, MoveBlocker, MoveCheck, MoveControl, MoveMethod, MoveStage, OwnWrites},
     operations::ControlRequest,
+    plan::Guard,
     requests::direct_change::Effect,
-    self_service::policy::Timing,
+    self_service::policy::{PolicyDecision, Timing},
+    znodes::ZnodePath,
 };
 use menagerie_state::FleetState;
-use menagerie_store::{AuditIntent, Store, StoredMove, TargetMark};
+use menagerie_store::{
+    AuditIntent, AuditedNotice, BeginOptions, MoveWrite, Store, StoredMove, SubjectWrite,
+    TargetMark,
+};
 use menagerie_view::{
     moves::{MoveForm, MoveStatus},
     requests::page::Submitted,
 };
 use serde_json::{Value, json};
-use tokio::sync::Notify;
+use tokio::sync::{Notify, Semaphore};
 use typed_builder::TypedBuilder;
 use uuid::Uuid;
 
 use self::plan::{CheckedMove, parse_target};
 use crate::{
-    access::AccessService,
     actions::ActionService,
-    admission::{AdmissionService, direct::Handling},
-    audit::audited::Change,
+    admission::{
+        AdmissionService,
+        direct::Handling,
+        operation::{DataPlan, PlannedOperation},
+    },
+    audit::{AuditService, audited::Change},
     backups::BackupService,
     boxed,
     clients::ClientService,
@@ -61,6 +74,9 @@ use crate::{
     },
 };
 
+/// The limit per replica. Each copy holds a few batches of two trees.
+const MAX_PARALLEL_COPIES: usize = 3;
+
 /// Copies one ensemble into another.
 #[derive(TypedBuilder)]
 pub struct MoveService {
@@ -70,13 +86,15 @@ pub struct MoveService {
     state: Arc<FleetState>,
     operations_wake: Arc<Notify>,
     lookup: Arc<Lookup>,
-    access: Arc<AccessService>,
+    audit: Arc<AuditService>,
     admission: Arc<AdmissionService>,
     clients: Arc<ClientService>,
     znodes: Arc<ZnodeService>,
     backups: Arc<BackupService>,
     actions: Arc<ActionService>,
     operations: Arc<OperationService>,
+    #[builder(default = Semaphore::new(MAX_PARALLEL_COPIES), setter(skip))]
+    copies: Semaphore,
 }
 
 impl MoveService {
@@ -98,7 +116,12 @@ impl MoveService {
         let change =
             Change { action: AuditAction::MoveEnsemble, reason, ensemble: Some(&target), details };
         match self.admission.admit_change(cx, &change, decision.as_ref()).await? {
-            Handling::Run => self.record_move(cx, checked, reason).await.map(Submitted::Started),
+            Handling::Run => {
+                let (planned, stored) = self.plan_beginning(cx, checked, reason);
+                let id = self.admission.start_data_operation(cx, planned, reason).await?;
+                let stored = StoredMove { operation: Some(id), ..stored };
+                Ok(Submitted::Started(self.to_status(cx, stored)))
+            }
             Handling::Request => {
                 let effect = Effect::Move {
                     source: source.clone(),
@@ -112,15 +135,16 @@ impl MoveService {
         }
     }
 
-    /// Records a move that the policies have admitted. A replica then rehearses it.
-    pub(crate) async fn record_move(
+    /// Plans the operation that records a move and rehearses it. Also returns that move.
+    pub(crate) fn plan_beginning(
         &self,
         cx: &RequestContext,
         checked: CheckedMove,
         reason: &str,
-    ) -> Result<MoveStatus> {
+    ) -> (PlannedOperation, StoredMove) {
+        let policy = checked.plan.policy;
         let is_emergency =
-            checked.plan.policy.is_some_and(|decision| decision.timing() != Timing::Open);
+            policy.as_ref().is_some_and(|decision| decision.timing() != Timing::Open);
         // A restore saves the quotas and the root that an empty target may have. A copy with
         // counters must leave them.
         let own_writes = match checked.plan.method {
@@ -146,26 +170,71 @@ impl MoveService {
             own_writes,
             source_mark: None,
         };
-        let intents = self.audit_intents(
-            cx,
-            AuditAction::MoveEnsemble,
-            &state,
-            json!({ "method": state.method.key() }),
-        );
         let stored = StoredMove {
             state,
             source_uid: checked.source.uid.clone(),
             target_uid: checked.target.uid.clone(),
-            account: cx.account(),
-            token: cx.access.token_id(),
+            operation: None,
             target_mark: Some(checked.target_mark),
             revision: Uuid::now_v7(),
             progress: 0,
         };
-        if !self.store.begin_move(&stored, &checked.abandoned, &intents).await? {
-            return Err(blocked(MoveBlocker::AlreadyMoving));
-        }
-        Ok(self.to_status(cx, stored))
+        let write = MoveWrite::Begin { new: stored.clone(), abandoned: checked.abandoned };
+        let to_guard = |check: MoveCheck| Guard {
+            outcome: check.outcome,
+            fact: DataFact::Move(MovePlanFact::Check(check.fact)).into(),
+        };
+        let checks = checked.plan.checks.into_iter().map(to_guard).collect();
+        (self.plan_operation(cx, write, checks, policy), stored)
+    }
+
+    /// Plans a rehearsal or a copy. Its own audit row is the target's, so the source gets another.
+    fn plan_operation(
+        &self,
+        cx: &RequestContext,
+        write: MoveWrite,
+        checks: Vec<Guard>,
+        policy: Option<PolicyDecision>,
+    ) -> PlannedOperation {
+        let (stored, action, details) = match &write {
+            MoveWrite::Begin { new, .. } => {
+                (new, DataAction::BeginMove, json!({ "method": new.state.method.key() }))
+            }
+            MoveWrite::Continue(stored) if stored.state.stage == MoveStage::Rehearsing => {
+                (stored, DataAction::RehearseMove, json!({ "step": MoveControl::Rehearse }))
+            }
+            MoveWrite::Continue(stored) => {
+                (stored, DataAction::CopyMove, json!({ "step": MoveControl::Copy }))
+            }
+        };
+        let state = &stored.state;
+        let source = state.source.clone();
+        let facts =
+            [MovePlanFact::Source { source: source.clone() }, MovePlanFact::Method(state.method)];
+        let guards = facts.into_iter().map(|fact| Guard::passes(DataFact::Move(fact)));
+        let intent = MoveIntent { action, source, source_uid: stored.source_uid.clone() };
+        let step = if action == DataAction::CopyMove { MoveStep::Copy } else { MoveStep::Rehearse };
+        let lock = self.admission.tree_lock(&state.target, vec![ZnodePath::root()]);
+        let plan = self.admission.plan_data(DataPlan {
+            ensemble: state.target.clone(),
+            uid: stored.target_uid.clone(),
+            intent: DataIntent { change: DataChange::Move(intent), lock },
+            steps: vec![DataStep::Move(step)],
+            guards: guards.chain(checks).collect(),
+            policy,
+        });
+        let details = with_ends(details, state);
+        let audit_action = plan.intent.action().descriptor().audit_action;
+        let [audit, _] = self.audit_intents(cx, audit_action, state, details.clone());
+        // The previous operation has recorded its result, but may not have ended yet.
+        let parent = stored.operation.clone();
+        let options = BeginOptions {
+            events: vec![AuditedNotice { audit, notices: Vec::new() }],
+            parent,
+            subject: Some(SubjectWrite::Move(Box::new(write))),
+            ..BeginOptions::default()
+        };
+        PlannedOperation { plan, details, options }
     }
 
     /// Opens the source or the target. Fails if it is no longer the ensemble that the move began
@@ -180,37 +249,33 @@ impl MoveService {
         Box::pin(self.znodes.open_tree(name)).await
     }
 
-    /// Aborts the restore that a move has started, unless it has ended. That takes no role on the
-    /// target, like cancelling the move.
-    async fn abort_restore(
-        &self,
-        cx: &RequestContext,
-        target: &EnsembleName,
-        id: &OperationId,
-    ) -> Result<()> {
-        let intent = AuditIntent::new(cx, AuditAction::Abort, self.clock.now())
-            .with_ensemble(target)
-            .with_operation(id);
+    /// Aborts an operation of a move, unless it has ended. That takes no role on the target, like
+    /// cancelling the move.
+    async fn abort(&self, id: &OperationId, intent: AuditIntent) -> Result<()> {
         self.store.set_control_request(id, ControlRequest::Abort, &intent).await?;
         self.operations_wake.notify_waiters();
         Ok(())
     }
 
-    /// Returns one row for the audit of each ensemble.
+    /// Returns one row for the audit of the source, and one for that of the target.
     fn audit_intents(
         &self,
         cx: &RequestContext,
         action: AuditAction,
         state: &Move,
-        mut details: Value,
+        details: Value,
     ) -> [AuditIntent; 2] {
-        details["from"] = state.source.to_string().into();
-        details["into"] = state.target.to_string().into();
         let intent = AuditIntent::new(cx, action, self.clock.now())
             .with_reason(&state.reason)
             .with_change(None, Some(details));
         [intent.clone().with_ensemble(&state.source), intent.with_ensemble(&state.target)]
     }
+}
+
+fn with_ends(mut details: Value, state: &Move) -> Value {
+    details["from"] = state.source.to_string().into();
+    details["into"] = state.target.to_string().into();
+    details
 }
 
 /// Leaves the containers out for an exact move, because the target deletes those that the restore

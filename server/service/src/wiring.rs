@@ -311,7 +311,7 @@ impl Subjects {
                 .state(state.clone())
                 .operations_wake(operations_wake.clone())
                 .lookup(lookup.clone())
-                .access(access.clone())
+                .audit(audit.clone())
                 .admission(admission.clone())
                 .clients(clients.clone())
                 .znodes(znodes.clone())

@@ -52,7 +52,7 @@ pub use error::{Error, Result};
 pub use fleet::StoredView;
 pub use idempotency::{KeyState, StoredResponse};
 use menagerie_model::Uid;
-pub use moves::{StoredMove, TargetMark};
+pub use moves::{MoveWrite, StoredMove, TargetMark};
 pub use operations::{
     BeginError, BeginOptions, ControlOutcome, Lease, Leaseholder, NewOperation, OperationList,
     OperationOutcome, Progress, Room, SubjectWrite,

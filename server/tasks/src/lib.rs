@@ -12,7 +12,6 @@ pub mod backups;
 mod clusters;
 pub mod ensemble;
 pub mod fleet;
-mod moves;
 pub mod opensaola;
 pub mod operations;
 pub mod prepare;
@@ -92,7 +91,6 @@ async fn run_database_tasks(services: Services, stop: CancellationToken) {
         fleet::run(services.clone(), stop.clone()),
         timeline::run(services.clone(), stop.clone()),
         ensemble::certificates::run(services.clone(), stop.clone()),
-        moves::run(services.clone(), stop.clone()),
         tenants::run(services.clone(), stop.clone()),
         znodes::run(services.clone(), stop.clone()),
         backups::run(services.clone(), stop.clone())

@@ -410,6 +410,9 @@ async fn applied_move_needs_both_roles_an_empty_target_and_its_approval() {
     let (_, output) = fixture.shell.run(&apply).await;
     assert!(output.contains("wait as requests"), "{output}");
     let request = fixture.admin.get("/requests?view=open").await.1["items"][0]["id"].take();
+    let preview = format!("/requests/{}/preview", request.as_str().unwrap());
+    let plan = fixture.admin.get(&preview).await.1["plan"].to_string();
+    assert!(plan.contains(MACHINES) && plan.contains("The copy keeps counters"), "{plan}");
     let approver = signed_in_user(&fixture.server, "mei", "approver", &target.to_string()).await;
     approver.post(&format!("/requests/{}/approve", request.as_str().unwrap()), &[]).await;
     wait_for_stage(&fixture.admin, MACHINES, "waiting").await;

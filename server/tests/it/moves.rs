@@ -3,6 +3,7 @@
 
 mod differences;
 mod late_writes;
+mod operations;
 mod quotas;
 mod restored_source;
 mod target_writes;

@@ -179,7 +179,7 @@ impl From<model::TimedCopy> for TimedCopy {
 
 impl From<view::MoveStatus> for Move {
     fn from(
-        view::MoveStatus { state, progress, connected, connect_string }: view::MoveStatus,
+        view::MoveStatus { state, progress, connected, connect_string, .. }: view::MoveStatus,
     ) -> Self {
         Self {
             source: state.source.to_string(),

@@ -66,7 +66,7 @@ pub const MOVES: MoveMessages = MoveMessages {
         "The target keeps what was copied. A restore that runs there is aborted.",
         "目标集群会保留已复制的内容。其上正在进行的恢复会被中止。"
     ),
-    progress: |znodes| message!("This pass has read {}.", "本轮已读取 {}。", count::znodes(znodes)),
+    follow: text!("Follow the operation", "查看操作进度"),
     restore: text!("Open the restore", "打开恢复操作"),
     rehearsed: |znodes, duration| {
         message!(
@@ -126,7 +126,7 @@ pub const MOVES: MoveMessages = MoveMessages {
     },
 };
 
-fn method(method: MoveMethod) -> Explained<String> {
+pub fn method(method: MoveMethod) -> Explained<String> {
     let MoveMethod::Counters(reason) = method else {
         return Explained {
             title: message!("The copy is exact.", "精确复制。"),
@@ -167,7 +167,7 @@ fn method(method: MoveMethod) -> Explained<String> {
     Explained { title, detail }
 }
 
-fn fact(fact: &MoveFact) -> Explained<String> {
+pub fn fact(fact: &MoveFact) -> Explained<String> {
     match fact {
         MoveFact::Heap { tree_mb: Some(tree), heap_mb: Some(heap) } => Explained {
             title: message!(

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use self::{
+    moves::{MoveIntent, MovePlanFact, MoveStep},
     rehearsals::{RehearsalFact, RehearsalIntent, RehearsalStep},
     tenants::{TenantFact, TenantIntent, TenantStep},
     znodes::{ZnodeFact, ZnodeIntent, ZnodeStep},
@@ -53,6 +54,10 @@ pub enum DataAction {
     RefreshTenant,
     DeleteTenant,
     Rehearse,
+    /// Begins a move with its first rehearsal.
+    BeginMove,
+    RehearseMove,
+    CopyMove,
 }
 
 impl DataAction {
@@ -69,6 +74,8 @@ impl DataAction {
             Self::RefreshTenant => (Verb::Admin, AuditAction::RefreshTenant),
             Self::DeleteTenant => (Verb::Delete, AuditAction::DeleteTenant),
             Self::Rehearse => (Verb::Admin, AuditAction::Rehearse),
+            Self::BeginMove => (Verb::Admin, AuditAction::MoveEnsemble),
+            Self::RehearseMove | Self::CopyMove => (Verb::Admin, AuditAction::ControlMove),
         };
         Descriptor::new(self.into_str(), verb, audit_action)
     }
@@ -93,6 +100,7 @@ pub enum DataChange {
     Znodes(ZnodeIntent),
     Tenant(TenantIntent),
     Rehearsal(RehearsalIntent),
+    Move(MoveIntent),
 }
 
 /// Subtrees that one operation at a time may write.
@@ -110,6 +118,7 @@ impl DataChange {
             Self::Znodes(intent) => intent.action,
             Self::Tenant(intent) => intent.action(),
             Self::Rehearsal(_) => DataAction::Rehearse,
+            Self::Move(intent) => intent.action,
         }
     }
 
@@ -119,6 +128,7 @@ impl DataChange {
             Self::Znodes(intent) => intent.is_permitted(rights, ensemble),
             Self::Tenant(intent) => intent.is_permitted(rights, ensemble),
             Self::Rehearsal(_) => rights.may(Verb::Admin, ensemble),
+            Self::Move(intent) => intent.is_permitted(rights, ensemble),
         }
     }
 
@@ -129,6 +139,7 @@ impl DataChange {
             // It names only the chroot, which every viewer of the tenant knows.
             Self::Tenant(_) => true,
             Self::Rehearsal(intent) => rights.may(Verb::View, &intent.target),
+            Self::Move(intent) => intent.is_permitted(rights, ensemble),
         }
     }
 }
@@ -139,7 +150,7 @@ impl DataIntent {
         self.lock.subtrees.clear();
         match &mut self.change {
             DataChange::Znodes(intent) => intent.hide_paths(),
-            DataChange::Tenant(_) | DataChange::Rehearsal(_) => {}
+            DataChange::Tenant(_) | DataChange::Rehearsal(_) | DataChange::Move(_) => {}
         }
     }
 }
@@ -151,6 +162,7 @@ pub enum DataStep {
     Znodes(ZnodeStep),
     Tenant(TenantStep),
     Rehearsal(RehearsalStep),
+    Move(MoveStep),
 }
 
 impl DataStep {
@@ -160,7 +172,7 @@ impl DataStep {
         match self {
             Self::Znodes(step) => matches!(step, ZnodeStep::Prepare),
             Self::Tenant(_) => true,
-            Self::Rehearsal(_) => false,
+            Self::Rehearsal(_) | Self::Move(_) => false,
         }
     }
 }
@@ -172,4 +184,5 @@ pub enum DataFact {
     Znodes(ZnodeFact),
     Tenant(TenantFact),
     Rehearsal(RehearsalFact),
+    Move(MovePlanFact),
 }

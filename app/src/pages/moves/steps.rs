@@ -2,7 +2,10 @@
 
 use leptos::prelude::*;
 use menagerie_i18n::Explained;
-use menagerie_model::moves::{Move, MoveControl, MoveStage, TimedCopy};
+use menagerie_model::{
+    OperationId,
+    moves::{Move, MoveControl, MoveStage, TimedCopy},
+};
 use menagerie_routes as routes;
 use menagerie_view::moves::MoveStatus;
 
@@ -75,7 +78,7 @@ fn render_rehearsal(status: &MoveStatus) -> AnyView {
     erased(view! {
         <p class="soft">{method}{punctuation().space}{detail}</p>
         {state.rehearsal.map(|rehearsal| render_result(rehearsal, text.rehearsed))}
-        {(state.stage == MoveStage::Rehearsing).then(|| render_progress(status))}
+        {(state.stage == MoveStage::Rehearsing).then(|| render_operations(status))}
         {render_control(state, MoveControl::Rehearse)}
     })
 }
@@ -101,7 +104,7 @@ fn render_copy(status: &MoveStatus) -> AnyView {
     erased(view! {
         {state.copy.map(|copy| render_result(copy, text.copied))}
         <p class="soft">{hint}</p>
-        {(state.stage == MoveStage::Copying).then(|| render_progress(status))}
+        {(state.stage == MoveStage::Copying).then(|| render_operations(status))}
         {render_control(state, MoveControl::Copy)}
     })
 }
@@ -148,14 +151,14 @@ fn render_result(copy: TimedCopy, describe: fn(u64, &str) -> String) -> AnyView 
     })
 }
 
-fn render_progress(status: &MoveStatus) -> AnyView {
+fn render_operations(status: &MoveStatus) -> AnyView {
     let text = &messages().moves;
-    let restore = status
-        .state
-        .operation
-        .as_ref()
-        .map(|id| view! { <a href=routes::operation(id).to_string()>{text.restore}</a> });
-    erased(view! { <p>{(text.progress)(status.progress)}{punctuation().space}{restore}</p> })
+    let link = |id: &OperationId, label: &'static str| {
+        view! { <a href=routes::operation(id).to_string()>{label}</a> }
+    };
+    let own = status.own_operation.as_ref().map(|id| link(id, text.follow));
+    let restore = status.state.operation.as_ref().map(|id| link(id, text.restore));
+    erased(view! { <p class="row">{own}{restore}</p> })
 }
 
 /// Renders a button, if the control is possible now.

@@ -8,13 +8,14 @@ use menagerie_model::{
     EnsembleName, Verb, Zxid,
     audit::AuditAction,
     moves::{Move, MoveBlocker, MoveControl},
+    operations::OperationState,
     znodes::Stat,
 };
-use menagerie_store::StoredMove;
+use menagerie_store::{AuditIntent, MoveWrite, StoredMove};
 use menagerie_view::moves::MoveStatus;
 use serde_json::json;
 
-use super::{MoveService, blocked};
+use super::{MoveService, blocked, with_ends};
 use crate::{admission::ensure_open_or_emergency, boxed};
 
 impl MoveService {
@@ -42,34 +43,42 @@ impl MoveService {
         if control == MoveControl::Finish {
             Box::pin(self.check_late_writes(&mut stored)).await?;
         }
-        let state = &mut stored.state;
-        state.stage = stage;
-        state.failure = None;
-        if state.stage.is_working() {
-            self.check_policies_again(state).await?;
-            state.operation = None;
+        stored.state.stage = stage;
+        stored.state.failure = None;
+        if stage.is_working() {
+            return self.start_stage(cx, stored).await;
         }
-        let intents = self.audit_intents(
-            cx,
-            AuditAction::ControlMove,
-            state,
-            json!({ "step": control.into_str() }),
-        );
-        let stored = StoredMove {
-            account: cx.account(),
-            token: cx.access.token_id(),
-            progress: 0,
-            ..stored
-        };
-        if !self.store.control_move(&stored, &intents).await? {
+        // First, so that the operation ends as aborted, and not because it can't save the move.
+        if control == MoveControl::Cancel {
+            let abort = AuditIntent::new(cx, AuditAction::Abort, self.clock.now())
+                .with_ensemble(&stored.state.target);
+            for id in stored.operation.iter().chain(&stored.state.operation) {
+                self.abort(id, abort.clone()).await?;
+            }
+        }
+        let details = with_ends(json!({ "step": control.into_str() }), &stored.state);
+        let intents = self.audit_intents(cx, AuditAction::ControlMove, &stored.state, details);
+        if !self.store.end_move(&stored, &intents).await? {
             return Err(wrong_stage());
         }
-        if control == MoveControl::Cancel
-            && let Some(id) = &stored.state.operation
+        Ok(self.to_status(cx, StoredMove { progress: 0, ..stored }))
+    }
+
+    /// Starts the operation of a rehearsal or a copy.
+    async fn start_stage(&self, cx: &RequestContext, mut stored: StoredMove) -> Result<MoveStatus> {
+        self.check_policies_again(&stored.state).await?;
+        // A restore may have succeeded after the operation that started it had stopped.
+        if let Some(id) = stored.state.operation.take()
+            && let Some(restore) = self.store.find_operation(&id).await?
+            && restore.row.state == OperationState::Succeeded
+            && let Some(own_writes) = &mut stored.state.own_writes
         {
-            self.abort_restore(cx, &stored.state.target, id).await?;
+            own_writes.end_restore();
         }
-        Ok(self.to_status(cx, stored))
+        let planned =
+            self.plan_operation(cx, MoveWrite::Continue(stored.clone()), Vec::new(), None);
+        let id = self.admission.start_data_operation(cx, planned, &stored.state.reason).await?;
+        Ok(self.to_status(cx, StoredMove { operation: Some(id), progress: 0, ..stored }))
     }
 
     /// Fails if the source has a write that the target lacks, and records that as the move's

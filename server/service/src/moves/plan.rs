@@ -130,7 +130,7 @@ impl MoveService {
         Some(mark.ok_or_debug("could not read the counters of a move's source")?.counter_log_bytes)
     }
 
-    fn is_abandoned(&self, stored: &StoredMove) -> bool {
+    pub(super) fn is_abandoned(&self, stored: &StoredMove) -> bool {
         [(&stored.state.source, &stored.source_uid), (&stored.state.target, &stored.target_uid)]
             .into_iter()
             .any(|(name, uid)| {

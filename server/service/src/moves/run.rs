@@ -1,7 +1,7 @@
-//! Rehearses or copies a move that this replica has claimed.
+//! Runs the operation of a rehearsal or a copy.
 //!
-//! Both can be repeated from their start, so another replica takes over once the claim of a dead
-//! one has expired.
+//! Both can be repeated from their start, which is how they go on after a pause or the death of a
+//! replica.
 
 mod restore;
 mod target;
@@ -15,11 +15,14 @@ use menagerie_core::{
     context::RequestContext,
     error::{LogError, Result},
 };
+use menagerie_engine::work::{StepError, StepResult, Work};
 use menagerie_model::{
-    Verb, Zxid,
+    Zxid,
+    actions::data::{DataChange, moves::MoveIntent},
+    audit::AuditAction,
     error::AppError,
     moves::{
-        ComparedZnodes, MoveBlocker, MoveCheck, MoveFact, MoveMethod, MoveStage, OwnWrites,
+        ComparedZnodes, Move, MoveBlocker, MoveCheck, MoveFact, MoveMethod, MoveStage, OwnWrites,
         SourceMark, TimedCopy, check_counters,
     },
     plan::GuardOutcome,
@@ -27,20 +30,19 @@ use menagerie_model::{
     znodes::ZnodePath,
 };
 use menagerie_store::StoredMove;
-use tokio::{sync::mpsc, time::Instant};
-use tracing::{info, warn};
-use uuid::Uuid;
+use tokio::{
+    sync::{Mutex, mpsc},
+    time::{Instant, sleep},
+};
+use tracing::info;
 
 use super::{MoveService, blocked};
 use crate::{
-    admission::to_cause,
     boxed,
-    claim::renew_until_lost,
     znodes::mirror::{Changes, Checksums, Differences, KnownAcls, Mark, Tree},
 };
 
-const CLAIM_MS: i64 = 30_000;
-const RENEWAL_TIMEOUT: Duration = Duration::from_secs(12);
+const REPORT_INTERVAL: Duration = Duration::from_millis(250);
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The batches that wait between the comparison and the writer.
 const QUEUED_BATCHES: usize = 2;
@@ -48,77 +50,93 @@ const QUEUED_BATCHES: usize = 2;
 /// A move that this replica works on.
 struct Run<'a> {
     moves: &'a MoveService,
+    work: &'a Work,
     cx: RequestContext,
     stored: &'a mut StoredMove,
     progress: &'a AtomicU64,
+    /// Held from a write until the move has recorded it. The run isn't stopped meanwhile.
+    unrecorded: &'a Mutex<()>,
     /// Whether this run has claimed the target, and hasn't noted its writes yet.
     is_writing: bool,
 }
 
 impl MoveService {
-    /// Claims a move that has a rehearsal or a copy to do, between clusters that this replica
-    /// knows.
+    /// Rehearses or copies, as the move's stage says, and records the result in the move.
     #[boxed]
-    pub async fn claim_move(&self) -> Result<Option<StoredMove>> {
-        let clusters = self.state.listed_clusters();
-        let now = self.clock.now();
-        Ok(self.store.claim_move(now, now.plus_ms(CLAIM_MS), &clusters).await?)
+    pub async fn run_step(&self, work: &Work) -> StepResult {
+        let wait = || StepError::Wait { delay: POLL_INTERVAL, cause: None };
+        let mut stored =
+            self.find_running(work).await?.ok_or_else(|| blocked(MoveBlocker::WrongStage))?;
+        match stored.state.stage {
+            MoveStage::Rehearsing | MoveStage::Copying => {}
+            // An earlier engine has recorded the result, and died.
+            stage if stage != MoveStage::Cancelled && stored.state.failure.is_none() => {
+                return Ok(());
+            }
+            _ => return Err(blocked(MoveBlocker::WrongStage).into()),
+        }
+        // A replica that hasn't listed a cluster would take its ensemble for deleted.
+        let clusters = [&stored.state.source.cluster, &stored.state.target.cluster];
+        if !clusters.iter().all(|name| self.state.is_listed(name)) && !self.is_abandoned(&stored) {
+            return Err(wait());
+        }
+        let Ok(_permit) = self.copies.try_acquire() else { return Err(wait()) };
+
+        let (progress, unrecorded) = (AtomicU64::new(0), Mutex::new(()));
+        let total =
+            self.state.statuses.find(&stored.state.source).and_then(|row| row.status.znodes);
+        let copy = Box::pin(self.run_stage(work, &mut stored, &progress, &unrecorded));
+        let result = tokio::select! {
+            result = copy => Some(result),
+            () = report_until_stopped(work, &progress, total, &unrecorded) => None,
+        };
+        let Some(result) = result else {
+            work.stop_if_asked().await;
+            return Err(wait());
+        };
+        work.report(progress.load(Ordering::Relaxed), None);
+        record_result(&mut stored.state, &result);
+        // The move was cancelled, and the engine has yet to see the abort.
+        if !self.store.save_running_move(&work.lease, &stored).await? {
+            return Err(wait());
+        }
+        result.map(drop).map_err(StepError::Failed)
     }
 
-    /// Does the work of a claimed move, and records its result. Returns early if the move is
-    /// cancelled or the claim is lost.
+    /// Aborts the restore that an aborted operation has started. The target keeps what was copied.
     #[boxed]
-    pub async fn run_move(&self, mut stored: StoredMove) -> Result<()> {
-        let progress = AtomicU64::new(0);
-        let revision = stored.revision;
-        let result = tokio::select! {
-            result = Box::pin(self.run_stage(&mut stored, &progress)) => result,
-            () = self.renew_claim(revision, &progress) => return Ok(()),
-        };
-        let state = &mut stored.state;
-        let was_rehearsal = state.stage == MoveStage::Rehearsing;
-        state.stage = MoveStage::Waiting;
-        match result {
-            Ok(rehearsal) if was_rehearsal => state.rehearsal = Some(rehearsal),
-            Ok(copy) => {
-                info!(
-                    ensemble = %state.source,
-                    into = %state.target,
-                    copy.znodes,
-                    copy.duration_ms,
-                    "copied the znodes of a move"
-                );
-                state.copy = Some(copy);
-                state.stage = MoveStage::Switching;
-            }
-            Err(cause) => {
-                // `claim_target` clears `copy` before the first write. If it is still set, the
-                // target has the earlier copy intact.
-                if state.copy.is_some() {
-                    state.stage = MoveStage::Switching;
-                }
-                state.failure = Some(cause);
-            }
+    pub async fn clean_up(&self, work: &Work) -> StepResult {
+        let Some(stored) = self.find_running(work).await? else { return Ok(()) };
+        if let Some(id) = &stored.state.operation {
+            let intent = self.audit.internal_intent(AuditAction::Abort);
+            self.abort(id, intent.with_ensemble(&work.ensemble)).await?;
         }
-        self.store.save_move(&stored).await?;
         Ok(())
+    }
+
+    /// Returns the move of an operation, unless it has another by now.
+    async fn find_running(&self, work: &Work) -> Result<Option<StoredMove>> {
+        let Some(DataChange::Move(MoveIntent { source_uid, .. })) =
+            work.plan.intent.data().map(|data| &data.change)
+        else {
+            return Ok(None);
+        };
+        let stored = self.store.find_move(source_uid).await?;
+        Ok(stored.filter(|stored| stored.operation.as_ref() == Some(&work.lease.operation)))
     }
 
     async fn run_stage(
         &self,
+        work: &Work,
         stored: &mut StoredMove,
         progress: &AtomicU64,
-    ) -> Result<TimedCopy, Cause> {
-        let cx = self.access.context_for(stored.account, stored.token).await.map_err(to_cause)?;
-        let mut cx = cx.ok_or(Cause::RequesterLostRights)?;
-        for name in [&stored.state.source, &stored.state.target] {
-            if !cx.rights().may(Verb::Admin, name) {
-                return Err(Cause::RequesterLostRights);
-            }
-        }
+        unrecorded: &Mutex<()>,
+    ) -> Result<TimedCopy> {
+        let mut cx = self.admission.requester_of(work).await?;
         // A restore that waited as a request would later run without the move's checks.
         cx.submit.allow_request = false;
-        let mut run = Run { moves: self, cx, stored, progress, is_writing: false };
+        let mut run =
+            Run { moves: self, work, cx, stored, progress, unrecorded, is_writing: false };
         let result = run.copy().await;
         let has_conflict = match result.as_ref().map_err(|error| &error.kind) {
             Err(AppError::MoveBlocked { blocker: MoveBlocker::TargetWritten { znodes } }) => {
@@ -134,27 +152,44 @@ impl MoveService {
             run.note_own_writes().await.ok_or_warn("could not read what a failed copy has written");
         }
         result
-            .inspect_err(|error| {
-                warn!(
-                    ensemble = %run.stored.state.source,
-                    error = error.chain(),
-                    "could not copy a move"
-                )
-            })
-            .map_err(to_cause)
     }
+}
 
-    /// Returns once the claim has ended.
-    async fn renew_claim(&self, revision: Uuid, progress: &AtomicU64) {
-        let renew = || async {
-            let renewal = self.store.renew_move(
-                revision,
-                self.clock.now().plus_ms(CLAIM_MS),
-                progress.load(Ordering::Relaxed),
+/// Returns once the operation is to stop, at a moment when the move knows all its writes.
+async fn report_until_stopped(
+    work: &Work,
+    progress: &AtomicU64,
+    total: Option<u64>,
+    unrecorded: &Mutex<()>,
+) {
+    while !work.is_asked_to_stop() {
+        work.report(progress.load(Ordering::Relaxed), total);
+        sleep(REPORT_INTERVAL).await;
+    }
+    drop(unrecorded.lock().await);
+}
+
+fn record_result(state: &mut Move, result: &Result<TimedCopy>) {
+    match result {
+        Ok(rehearsal) if state.stage == MoveStage::Rehearsing => {
+            state.rehearsal = Some(*rehearsal);
+            state.stage = MoveStage::Waiting;
+        }
+        Ok(copy) => {
+            info!(
+                ensemble = %state.source,
+                into = %state.target,
+                copy.znodes,
+                copy.duration_ms,
+                "copied the znodes of a move"
             );
-            renewal.await.ok_or_warn("could not renew the claim of a move")
-        };
-        renew_until_lost(RENEWAL_TIMEOUT, renew).await;
+            state.copy = Some(*copy);
+            state.stage = MoveStage::Switching;
+        }
+        Err(error) if matches!(error.kind, AppError::Forbidden { .. }) => {
+            state.fail(Cause::RequesterLostRights)
+        }
+        Err(error) => state.fail(error.kind.clone().into()),
     }
 }
 
@@ -267,10 +302,12 @@ impl Run<'_> {
         target: &Tree,
         mut batches: mpsc::Receiver<Changes>,
     ) -> Result<()> {
-        let znodes = &self.moves.znodes;
+        let (znodes, unrecorded) = (&self.moves.znodes, self.unrecorded);
         while let Some(Changes { writes, counters }) = batches.recv().await {
+            let guard = unrecorded.lock().await;
             znodes.write_to_tree(target, &writes, self.own_writes()).await?;
             self.save().await?;
+            drop(guard);
             znodes.advance_in_tree(target, &counters).await?;
         }
         Ok(())
@@ -304,7 +341,7 @@ impl Run<'_> {
     }
 
     async fn save(&self) -> Result<()> {
-        if self.moves.store.save_move(self.stored).await? {
+        if self.moves.store.save_running_move(&self.work.lease, self.stored).await? {
             Ok(())
         } else {
             Err(blocked(MoveBlocker::WrongStage))

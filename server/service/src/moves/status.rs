@@ -58,7 +58,7 @@ impl MoveService {
     pub(super) fn to_status(
         &self,
         cx: &RequestContext,
-        StoredMove { state, target_uid, progress, .. }: StoredMove,
+        StoredMove { state, target_uid, operation, progress, .. }: StoredMove,
     ) -> MoveStatus {
         let has_copy = matches!(state.stage, MoveStage::Switching | MoveStage::Done);
         let may_connect = has_copy && cx.rights().may(Verb::View, &state.target);
@@ -66,7 +66,7 @@ impl MoveService {
             if may_connect { self.connect_string(&state, &target_uid) } else { None };
         // Only a copy needs these, and the page polls.
         let state = Move { checksums: Vec::new(), own_writes: None, source_mark: None, ..state };
-        MoveStatus { state, progress, connected: None, connect_string }
+        MoveStatus { state, own_operation: operation, progress, connected: None, connect_string }
     }
 
     fn connect_string(&self, state: &Move, target_uid: &Uid) -> Option<String> {

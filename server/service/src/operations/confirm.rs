@@ -57,6 +57,19 @@ impl OperationService {
         reason: &str,
         fingerprint: Option<&str>,
     ) -> Result<Submitted<OperationId>> {
+        self.begin_operation_for(cx, plan, reason, fingerprint, None).await
+    }
+
+    /// Like [`Self::begin_operation`], for a step of the data operation `parent`, which it doesn't
+    /// end.
+    pub(crate) async fn begin_operation_for(
+        &self,
+        cx: &RequestContext,
+        plan: Plan,
+        reason: &str,
+        fingerprint: Option<&str>,
+        parent: Option<OperationId>,
+    ) -> Result<Submitted<OperationId>> {
         let name = plan.ensemble.clone();
         if let Some(operation) = self.lookup.running_operation(&name) {
             return Err(busy(&name, operation));
@@ -108,6 +121,7 @@ impl OperationService {
         let options = BeginOptions {
             claim: self.policies.capacity_claim(&plan).await?,
             events,
+            parent,
             ..BeginOptions::default()
         };
         self.record_operation(cx, plan, reason, &options).await.map(Submitted::Started)

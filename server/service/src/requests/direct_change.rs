@@ -95,9 +95,14 @@ impl RequestService {
                 }
                 Ok(Some(planned))
             }
+            Effect::Move { source, with_counters, .. } => {
+                let checked = self.moves.check_move(cx, source, name, *with_counters).await?;
+                let request = self.store.find_request(id).await?;
+                let reason = request.map(|stored| stored.request.reason).unwrap_or_default();
+                Ok(Some(self.moves.plan_beginning(cx, checked, &reason).0))
+            }
             Effect::Znodes(_)
             | Effect::Restore { .. }
-            | Effect::Move { .. }
             | Effect::RemoveVolumes { .. }
             | Effect::Hide { .. }
             | Effect::UpdatePackage { .. } => Ok(None),
@@ -148,7 +153,7 @@ impl RequestService {
     /// Makes a requested change as its requester. The caller has checked the policies and marked
     /// the request as started.
     ///
-    /// A restore or a move may continue in the background.
+    /// A restore may continue in the background.
     pub(super) async fn run_direct_change(
         &self,
         cx: &RequestContext,
@@ -178,11 +183,7 @@ impl RequestService {
                     .await
                     .map(drop)
             }
-            Effect::Move { source, with_counters, .. } => {
-                let checked = self.moves.check_move(cx, source, name, *with_counters).await?;
-                self.moves.record_move(cx, checked, reason).await.map(drop)
-            }
-            Effect::Tenant(_) => {
+            Effect::Move { .. } | Effect::Tenant(_) => {
                 Err(Error::internal("could not run an operation without its plan"))
             }
             Effect::RemoveVolumes { claims } => {

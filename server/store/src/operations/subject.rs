@@ -4,12 +4,13 @@ use menagerie_model::{Timestamp, error::AppError};
 use sqlx::{PgConnection, types::Uuid};
 
 use super::BeginError;
-use crate::{RehearsalWrite, TenantWrite};
+use crate::{MoveWrite, RehearsalWrite, TenantWrite};
 
 #[derive(Clone, Debug)]
 pub enum SubjectWrite {
     Tenant(Box<TenantWrite>),
     Rehearsal(Box<RehearsalWrite>),
+    Move(Box<MoveWrite>),
 }
 
 /// After a refusal, the caller must roll back.
@@ -20,6 +21,7 @@ impl SubjectWrite {
         match self {
             Self::Tenant(write) => write.apply(tx, id, now).await,
             Self::Rehearsal(write) => write.apply(tx, id, now).await,
+            Self::Move(write) => write.apply(tx, id).await,
         }
     }
 }

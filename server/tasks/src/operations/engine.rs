@@ -52,6 +52,7 @@ impl menagerie_engine::services::Services for EngineServices {
             DataStep::Znodes(step) => self.0.znodes().run_step(work, *step).await,
             DataStep::Tenant(step) => self.0.tenants().run_step(work, *step).await,
             DataStep::Rehearsal(step) => self.0.rehearsals().run_step(work, *step).await,
+            DataStep::Move(_) => self.0.moves().run_step(work).await,
         }
     }
 
@@ -61,6 +62,7 @@ impl menagerie_engine::services::Services for EngineServices {
             Some(DataChange::Znodes(_)) | None => Ok(()),
             Some(DataChange::Tenant(intent)) => self.0.tenants().clean_up(work, intent).await,
             Some(DataChange::Rehearsal(_)) => self.0.rehearsals().clean_up(work).await,
+            Some(DataChange::Move(_)) => self.0.moves().clean_up(work).await,
         }
     }
 

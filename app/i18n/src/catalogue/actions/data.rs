@@ -1,5 +1,6 @@
 //! The names, steps and facts of data operations.
 
+mod moves;
 mod rehearsals;
 mod tenants;
 mod znodes;
@@ -23,6 +24,9 @@ pub const fn name(action: DataAction) -> &'static str {
         DataAction::RefreshTenant => text!("Refresh tenant", "刷新租户"),
         DataAction::DeleteTenant => text!("Delete tenant", "删除租户"),
         DataAction::Rehearse => text!("Rehearse a restore", "演练恢复"),
+        DataAction::BeginMove => text!("Begin a move", "开始迁移"),
+        DataAction::RehearseMove => text!("Rehearse a move", "演练迁移"),
+        DataAction::CopyMove => text!("Copy for a move", "迁移复制"),
     }
 }
 
@@ -40,6 +44,8 @@ pub const fn done(action: DataAction) -> &'static str {
         DataAction::RefreshTenant => text!("Tenant refreshed", "已刷新租户"),
         DataAction::DeleteTenant => text!("Tenant deleted", "已删除租户"),
         DataAction::Rehearse => text!("Restore proven", "恢复已验证"),
+        DataAction::BeginMove | DataAction::RehearseMove => text!("Move rehearsed", "已演练迁移"),
+        DataAction::CopyMove => text!("Copied and compared", "已复制并比对"),
     }
 }
 
@@ -50,7 +56,7 @@ pub fn title(change: &DataChange) -> String {
             Some(path) => message!("{action} in {NAME} at {path}", "{action} {NAME} 的 {path}"),
             None => message!("{action} in {NAME}", "{action} {NAME}"),
         },
-        DataChange::Tenant(_) | DataChange::Rehearsal(_) => {
+        DataChange::Tenant(_) | DataChange::Rehearsal(_) | DataChange::Move(_) => {
             message!("{action}: {NAME}", "{action}：{NAME}")
         }
     }
@@ -61,6 +67,7 @@ pub fn step(step: &DataStep) -> String {
         DataStep::Znodes(step) => znodes::step(*step).into(),
         DataStep::Tenant(step) => tenants::step(*step).into(),
         DataStep::Rehearsal(step) => rehearsals::step(*step).into(),
+        DataStep::Move(step) => moves::step(*step).into(),
     }
 }
 
@@ -69,6 +76,7 @@ pub fn step_note(step: &DataStep) -> String {
         DataStep::Znodes(step) => znodes::step_note(*step).into(),
         DataStep::Tenant(step) => tenants::step_note(*step).into(),
         DataStep::Rehearsal(step) => rehearsals::step_note(*step).into(),
+        DataStep::Move(step) => moves::step_note(*step).into(),
     }
 }
 
@@ -77,6 +85,7 @@ pub fn guard(fact: &DataFact) -> String {
         DataFact::Znodes(fact) => znodes::guard(fact),
         DataFact::Tenant(fact) => tenants::guard(fact),
         DataFact::Rehearsal(fact) => rehearsals::guard(fact),
+        DataFact::Move(fact) => moves::guard(fact),
     }
 }
 
@@ -85,5 +94,6 @@ pub fn guard_note(fact: &DataFact) -> Option<String> {
         DataFact::Znodes(fact) => znodes::guard_note(fact),
         DataFact::Tenant(fact) => tenants::guard_note(fact),
         DataFact::Rehearsal(_) => None,
+        DataFact::Move(fact) => moves::guard_note(fact),
     }
 }

@@ -2,6 +2,42 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::DataAction;
+use crate::{
+    EnsembleName, Uid,
+    access::{Rights, Verb},
+};
+
+/// One rehearsal or copy. The operation belongs to the move's target.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MoveIntent {
+    pub action: DataAction,
+    pub source: EnsembleName,
+    pub source_uid: Uid,
+}
+
+impl MoveIntent {
+    pub(super) fn is_permitted(&self, rights: &Rights, target: &EnsembleName) -> bool {
+        rights.may(Verb::Admin, &self.source) && rights.may(Verb::Admin, target)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MoveStep {
+    /// Copy and compare while the source's clients still write.
+    Rehearse,
+    Copy,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MovePlanFact {
+    Source { source: EnsembleName },
+    Method(MoveMethod),
+    Check(MoveFact),
+}
+
 /// How a move copies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

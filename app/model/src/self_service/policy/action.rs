@@ -103,7 +103,10 @@ impl From<DataAction> for PolicyAction {
             DataAction::ResizeTenant => Self::Scale,
             DataAction::RefreshTenant => Self::Repair,
             DataAction::DeleteTenant => Self::Delete,
-            DataAction::Rehearse => Self::Restore,
+            DataAction::Rehearse
+            | DataAction::BeginMove
+            | DataAction::RehearseMove
+            | DataAction::CopyMove => Self::Restore,
         }
     }
 }

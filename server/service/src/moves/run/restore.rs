@@ -3,9 +3,10 @@
 use backon::{ConstantBuilder, Retryable};
 use menagerie_core::error::{Error, LogError, Result};
 use menagerie_model::{
-    OperationId, actions::intent::Intent, backups::BackupBlocker, error::AppError,
-    moves::MoveBlocker, operations::OperationState, plan::GuardFact,
+    OperationId, actions::intent::Intent, audit::AuditAction, backups::BackupBlocker,
+    error::AppError, moves::MoveBlocker, operations::OperationState, plan::GuardFact,
 };
+use menagerie_store::AuditIntent;
 use menagerie_view::requests::page::Submitted;
 use tokio::time::sleep;
 
@@ -34,6 +35,8 @@ impl Run<'_> {
         self.own_writes().begin_restore(saved.newest_write);
         self.stored.state.operation = None;
         self.save().await?;
+        let unrecorded = self.unrecorded;
+        let guard = unrecorded.lock().await;
         let Submitted::Started(id) =
             Box::pin(self.request_restore(Intent::Restore { source, at, zxid: None })).await?
         else {
@@ -45,9 +48,11 @@ impl Run<'_> {
         self.stored.state.operation = Some(id.clone());
         if let Err(error) = self.save().await {
             // Whoever has cancelled or taken over the move doesn't know of this restore.
-            self.moves.abort_restore(&self.cx, &self.stored.state.target, &id).await?;
+            let intent = AuditIntent::new(&self.cx, AuditAction::Abort, self.moves.clock.now());
+            self.moves.abort(&id, intent.with_ensemble(&self.stored.state.target)).await?;
             return Err(error);
         }
+        drop(guard);
         if self.wait_for_restore(&id).await {
             Ok(())
         } else {
@@ -64,7 +69,10 @@ impl Run<'_> {
             let plan = self.moves.actions.plan(&self.cx, &state.target, &intent).await?;
             let is_accepted = plan.losses().all(|loss| matches!(loss, GuardFact::Restore(_)));
             let fingerprint = is_accepted.then(|| plan.fingerprint.clone());
-            operations.begin_operation(&self.cx, plan, &state.reason, fingerprint.as_deref()).await
+            let parent = Some(self.work.lease.operation.clone());
+            operations
+                .begin_operation_for(&self.cx, plan, &state.reason, fingerprint.as_deref(), parent)
+                .await
         };
         let result = request.await;
         operations
