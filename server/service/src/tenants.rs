@@ -10,7 +10,7 @@
 //!   write.
 //! - The deletion or restore of a shared ensemble meets each tenant's policies, and saves it first.
 //!   Only an emergency skips that.
-//! - No tenant is stuck. A change that a restore ends is resumed, and a deletion replaces any other.
+//! - No tenant is stuck. A change resumes after a restore, and a deletion replaces any other.
 
 mod change;
 mod check;

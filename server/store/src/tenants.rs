@@ -34,7 +34,7 @@ pub struct StoredTenant {
     pub is_saved: bool,
     /// The operation of the unfinished change.
     pub operation: Option<OperationId>,
-    /// Whether that change needs a new operation, because a restore or an upgrade has ended its own.
+    /// Whether that change needs a new operation, as after a restore or an upgrade.
     pub is_interrupted: bool,
 }
 
