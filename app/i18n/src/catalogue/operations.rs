@@ -13,7 +13,7 @@ use super::{
     actions::{data_at_risk, expand_volumes, guard::GUARDS, names, plan::PLAN, restart, restore},
     ensemble::owner,
     fleet::FLEET,
-    problem::PROBLEM,
+    problem::PROBLEMS,
     time::TIME,
 };
 use crate::{
@@ -439,7 +439,7 @@ fn znodes_done(count: StepCount) -> String {
 fn stall(stall: &Stall) -> String {
     let cause = match &stall.cause {
         // Its advice is left out, because nobody needs to act yet.
-        FailureReason::DataRefused { error: Some(error) } => (PROBLEM.describe)(error).message,
+        FailureReason::DataRefused { error: Some(error) } => (PROBLEMS.describe)(error).message,
         cause => failure(cause),
     };
     message!("{cause} It will try again by itself.", "{cause}操作会自动重试。")
@@ -507,7 +507,7 @@ fn failure(failure: &FailureReason) -> String {
             message!("{pod} has unexpected values: {actual}.", "{pod} 的值与写入的不同：{actual}。")
         }
         FailureReason::DataRefused { error: Some(error) } => {
-            let text = (PROBLEM.describe)(error);
+            let text = (PROBLEMS.describe)(error);
             message!("{} {}", "{}{}", text.message, text.advice).trim_end().to_owned()
         }
         FailureReason::DataRefused { error: None } => message!(
