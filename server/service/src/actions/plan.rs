@@ -123,6 +123,7 @@ impl ActionService {
         let missing = self.missing_for_intent(name, intent, status.driver);
         let context = self.plan_context(&status, &observed, running.as_ref(), &missing);
         match intent {
+            Intent::Data(_) => Err(Error::internal("could not plan a data operation as an action")),
             Intent::Restart { by } => Ok(planner::restart::plan(&context, *by)),
             Intent::RestartMember { myid } => Ok(planner::restart::member::plan(&context, *myid)),
             Intent::Upgrade { version, .. } => Ok(planner::upgrade::plan(
@@ -216,6 +217,7 @@ impl ActionService {
 
     fn intent_blocker(&self, context: &PlanContext<'_>, intent: &Intent) -> Option<GuardFact> {
         match intent {
+            Intent::Data(_) => None,
             Intent::Restart { by } => planner::restart::plan(context, *by).blocker().cloned(),
             Intent::RestartMember { myid } => {
                 planner::restart::member::plan(context, *myid).blocker().cloned()

@@ -5,7 +5,9 @@ use futures::{
     stream::{self, BoxStream},
 };
 use menagerie_core::{context::RequestContext, error::Result};
-use menagerie_model::{EnsembleName, Verb, access::Scope, backups::BackupBlocker, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, Verb, access::Scope, backups::BackupBlocker, znodes::ZnodePath,
+};
 use menagerie_view::backups::restore::BringBackQuery;
 use menagerie_zookeeper::znodes::StatResult;
 use serde_json::json;

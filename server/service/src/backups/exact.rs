@@ -31,11 +31,7 @@ use std::{
 };
 
 use menagerie_backup::Keys;
-use menagerie_core::{
-    config::ExactBackupConfig,
-    context::RequestContext,
-    error::{Error, Result},
-};
+use menagerie_core::{context::RequestContext, error::Result};
 use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Timestamp, Uid, Verb,
@@ -52,7 +48,6 @@ use menagerie_state::metrics::LastExactBackup;
 use menagerie_store::{AuditIntent, AuditOutcome};
 use menagerie_view::backups::page::ExactBackups;
 use parking_lot::Mutex;
-use secrecy::ExposeSecret;
 use serde_json::{Value, json};
 use tokio::sync::{Semaphore, watch};
 use uuid::Uuid;

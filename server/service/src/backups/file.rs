@@ -5,9 +5,7 @@ use std::io::{self, Write};
 use bytes::Bytes;
 use flate2::write::GzDecoder;
 use futures::TryStreamExt;
-use menagerie_core::error::Error;
 use menagerie_integrations::archive::Content;
-use menagerie_model::{backups::BackupBlocker, error::AppError};
 
 use crate::{boxed, znodes::Record};
 

@@ -36,7 +36,7 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, OperationId, Verb,
+    EnsembleName, OperationId,
     audit::AuditAction,
     error::AppError,
     form_field::{Field, FieldError},
@@ -45,18 +45,12 @@ use menagerie_model::{
         change::{NoUndo, ZnodeBlocker, ZnodeOwner},
     },
 };
-use menagerie_view::{
-    requests::page::Submitted,
-    znodes::change::{ZnodeChange, clear::ClearOutcome, summary::ObservedZxids},
-};
-use menagerie_zookeeper::{
-    session::Session,
-    znodes::{Counter, Write},
-};
+use menagerie_view::znodes::change::{ZnodeChange, clear::ClearOutcome, summary::ObservedZxids};
+use menagerie_zookeeper::{session::Session, znodes::Counter};
 use serde_json::Value;
 
 use self::prepare::Prepared;
-use super::{ZnodeAccessError, ZnodeService, counters};
+use super::{ZnodeAccessError, ZnodeService};
 use crate::boxed;
 use crate::znodes::{
     Outcome,

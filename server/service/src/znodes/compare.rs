@@ -13,10 +13,7 @@ use menagerie_model::{
     error::AppError,
     znodes::{ZnodePath, change::ZnodeBlocker, cmp_walk_order, versions::kept_version},
 };
-use menagerie_view::{
-    requests::page::Submitted,
-    znodes::compare::{ComparePage, CompareQuery, Difference},
-};
+use menagerie_view::znodes::compare::{ComparePage, CompareQuery, Difference};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Step, Walk},

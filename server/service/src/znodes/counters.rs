@@ -1,8 +1,6 @@
 //! Carries sequence counters over to new znodes. Clients such as ClickHouse, Kafka and BookKeeper
 //! break if a number is used twice.
 
-use std::collections::HashMap;
-
 use menagerie_core::error::LogError;
 use menagerie_model::{
     EnsembleName,
@@ -10,7 +8,7 @@ use menagerie_model::{
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Counter, WalkEntry, Write},
+    znodes::{Counter, Write},
 };
 
 use super::{ZnodeAccessError, ZnodeService};

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use menagerie_model::znodes::change::MAX_DATA_BYTES;
 use menagerie_model::znodes::{
-    Acl, Stat, ZnodePath,
+    Acl, ZnodePath,
     change::{NoUndo, ZnodeMode},
     versions::kept_version,
 };
@@ -14,7 +14,7 @@ use menagerie_zookeeper::{
 };
 
 use super::ZnodeAccessError;
-use crate::znodes::{join_limited, join_within_bytes};
+use crate::znodes::join_within_bytes;
 
 /// An undo that is stored with its change holds the largest znode. A job's has no such limit.
 pub const MAX_BYTES: usize = MAX_DATA_BYTES + (1 << 20);

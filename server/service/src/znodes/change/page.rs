@@ -20,22 +20,17 @@ use menagerie_view::znodes::{
         conflict::Conflict,
         form::{InputFormat, ZnodeForm},
         reply::RejectionCause,
-        summary::SubtreeSummary,
     },
     page::ZnodeChangePage,
     reason::ReasonPrompt,
 };
-use menagerie_zookeeper::{
-    session::Session,
-    znodes::{ReadError, WalkEntry, Write},
-};
+use menagerie_zookeeper::{session::Session, znodes::ReadError};
 
-use super::extent::Extent;
 use super::{
-    super::{ZnodeAccessError, counters, parse_path},
-    MAX_CHANGED_ZNODES,
-    clear::Selection,
-    diff, editor, inverse, prepare,
+    super::{ZnodeAccessError, parse_path},
+    diff, editor,
+    extent::Extent,
+    prepare,
 };
 use crate::{boxed, znodes::ZnodeService};
 

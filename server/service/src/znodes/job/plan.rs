@@ -22,7 +22,7 @@ use menagerie_model::{
 };
 use menagerie_store::{BeginOptions, Spool};
 use menagerie_zookeeper::session::Session;
-use moka::sync::Cache;
+use moka::future::Cache;
 use serde_json::json;
 use uuid::Uuid;
 
@@ -182,12 +182,12 @@ impl ZnodeService {
         id: &str,
         job: &Job,
     ) -> Result<Totals> {
-        if let Some(totals) = self.surveys.0.get(id) {
+        if let Some(totals) = self.surveys.0.get(id).await {
             return Ok(totals);
         }
         let totals = self.survey(cx, name, job, Some(SURVEY_TIMEOUT)).await?;
         if totals.read > MAX_UNCACHED_ZNODES {
-            self.surveys.0.insert(id.to_owned(), totals.clone());
+            self.surveys.0.insert(id.to_owned(), totals.clone()).await;
         }
         Ok(totals)
     }

@@ -1,8 +1,11 @@
 //! Stores lists of any length in compressed parts: in the backup store if it may hold the
 //! ensemble's data, and otherwise in Postgres.
 
+use std::io::{self, Read, Write};
+
 use bytes::Bytes;
 use futures::{StreamExt, TryStreamExt, stream};
+use lz4_flex::frame::{BlockSize, FrameDecoder, FrameEncoder, FrameInfo};
 use menagerie_core::error::{Error, LogError, Result};
 use menagerie_model::{
     EnsembleName,
@@ -98,10 +101,8 @@ impl Target<'_> {
             let content = Some(cipher.encrypt(items).into_bytes());
             return self.save(id, &StoredPart { content, file: None, is_encrypted: true }).await;
         }
-        let json = serde_json::to_vec(items)
+        let content = pack(items)
             .map_err(|error| Error::internal("could not encode znodes").with_source(error))?;
-        let content = lz4_flex::compress_prepend_size(&json);
-        drop(json);
         let Some(files) = self.service.files().filter(|_| self.uses_store) else {
             return self
                 .save(id, &StoredPart { content: Some(content), file: None, is_encrypted: false })
@@ -173,7 +174,9 @@ impl ZnodeService {
                 chunks.map_err(|error| unreadable().with_source(error))?
             }
         };
-        let json = lz4_flex::decompress_size_prepended(&content)
+        let mut json = Vec::new();
+        FrameDecoder::new(content.as_slice())
+            .read_to_end(&mut json)
             .map_err(|error| unreadable().with_source(error))?;
         // The parser's message could quote the data of a znode.
         serde_json::from_slice(&json).map(Some).map_err(|_| unreadable())
@@ -208,6 +211,14 @@ impl ZnodeService {
         }
         Ok(())
     }
+}
+
+/// Returns JSON in an LZ4 frame with a checksum.
+fn pack(items: &impl Serialize) -> io::Result<Vec<u8>> {
+    let format = FrameInfo::new().block_size(BlockSize::Max256KB).content_checksum(true);
+    let mut encoder = FrameEncoder::with_frame_info(format, Vec::new());
+    encoder.write_all(&serde_json::to_vec(items)?)?;
+    Ok(encoder.finish()?)
 }
 
 pub fn unreadable() -> Error {

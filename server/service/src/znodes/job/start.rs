@@ -8,12 +8,13 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, OperationId, RequestId, Verb,
+    EnsembleName, OperationId, Verb,
     actions::{
         ActionKind,
         data::{DataAction, DataChange},
     },
     error::AppError,
+    requests::RequestId,
     requests::direct_change::{Effect, ZnodeEffect},
     znodes::{
         ZnodePath,
@@ -35,7 +36,7 @@ use crate::{
         direct::Handling,
         operation::{busy, ensure_not_failed},
     },
-    audit::Change,
+    audit::audited::Change,
     znodes::{
         AppliedChange, ZnodeService,
         change::{ChangeRecord, MAX_INLINE_UNDO_BYTES, blocked},
