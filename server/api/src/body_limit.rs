@@ -38,7 +38,13 @@ pub fn body_limit(path: &str) -> usize {
 /// Returns whether the handler of a path streams its body, and limits it meanwhile. Whatever else
 /// reads the body keeps to [`body_limit`].
 pub fn is_streamed(path: &str) -> bool {
-    path.ends_with("/exact-backups/upload") || path.ends_with("/backups/upload")
+    path.ends_with("/exact-backups/upload")
+        || path.ends_with("/backups/upload")
+        || is_znode_upload(path)
+}
+
+pub(crate) fn is_znode_upload(path: &str) -> bool {
+    path.ends_with("/znode/uploads")
 }
 
 const MAX_VALUES: usize = 10_000;

@@ -10,18 +10,24 @@ use axum::{
     middleware::Next,
     response::{IntoResponse, Response},
 };
+use futures::FutureExt;
 use menagerie_core::{context::RequestContext, error::Error};
 use menagerie_model::error::AppError;
 use menagerie_service::{
     Services,
     idempotency::{PriorOutcome, StoredResponse},
 };
+use menagerie_view::requests::page::Submitted;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 use tracing::Instrument;
 
 use super::requests::respond_submitted;
-use crate::{body_limit::body_limit, problem};
+use crate::{
+    body_limit::{body_limit, is_znode_upload},
+    problem::{self, HandlerScope},
+    znodes::results::{is_znode_change, respond_repeated},
+};
 
 const KEY_HEADER: HeaderName = HeaderName::from_static("idempotency-key");
 /// The header that marks a replayed response.
@@ -35,8 +41,9 @@ pub(super) async fn deduplicate(
     request: Request,
     next: Next,
 ) -> Response {
-    let key =
-        if request.method() == Method::POST { request.headers().get(KEY_HEADER) } else { None };
+    // An upload of znodes is too large to buffer, and changes nothing if it is repeated.
+    let takes_key = request.method() == Method::POST && !is_znode_upload(request.uri().path());
+    let key = if takes_key { request.headers().get(KEY_HEADER) } else { None };
     let keyed = key
         .zip(request.extensions().get::<RequestContext>())
         .map(|(key, cx)| (key.clone(), cx.clone()));
@@ -80,6 +87,17 @@ async fn run_or_replay(
     let hash = hash_request(parts.method.as_str(), &parts.uri.to_string(), &body);
     let response = match services.idempotency().claim_idempotency_key(cx, key, &hash).await? {
         Some(PriorOutcome::Completed(stored)) => return Ok(replay(stored)),
+        // Nothing is stored, because the first request may still be waiting too.
+        Some(PriorOutcome::Accepted(Submitted::Started(id)))
+            if is_znode_change(parts.uri.path()) =>
+        {
+            let uri = parts.uri.clone();
+            let scope = HandlerScope::of(&Request::from_parts(parts, Body::empty()));
+            let repeated = respond_repeated(services, cx, &uri, &id).boxed();
+            let mut response = scope.apply(repeated.map(IntoResponse::into_response)).await;
+            response.headers_mut().insert(REPLAYED_HEADER, HeaderValue::from_static("true"));
+            return Ok(response);
+        }
         Some(PriorOutcome::Accepted(submitted)) => {
             let mut response = respond_submitted(services, cx, submitted).await.into_response();
             response.headers_mut().insert(REPLAYED_HEADER, HeaderValue::from_static("true"));

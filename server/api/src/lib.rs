@@ -50,8 +50,6 @@ use utoipa::openapi::OpenApi;
 use self::route::{Endpoint, route};
 use crate::{body_limit::ZNODE_LIMIT, handler::BoxedHandler};
 
-pub use znodes::records::parse_record;
-
 /// A header that disables proxy buffering. Without it, nginx holds events back until its buffer is
 /// full.
 pub const NO_BUFFERING: [(header::HeaderName, &str); 1] =
@@ -93,6 +91,9 @@ fn endpoints() -> Vec<Endpoint> {
         route!(znodes::usage::get),
         route!(znodes::changes::get_data),
         route!(znodes::records::export),
+        route!(znodes::records::upload),
+        route!(znodes::results::get_change),
+        route!(znodes::results::get_import),
         route!(backups::list),
         route!(backups::create),
         route!(backups::list_restores),

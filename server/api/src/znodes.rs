@@ -3,6 +3,7 @@
 pub(crate) mod changes;
 mod convert;
 pub(crate) mod records;
+pub(crate) mod results;
 pub(crate) mod usage;
 
 use axum::Json;

@@ -86,8 +86,9 @@ where
     if is_too_large(&request) {
         return Box::pin(reject_body(request)).await;
     }
-    let is_timed = request.method() == Method::GET;
-    let (request, unread) = if !is_timed && is_streamed(path) {
+    let is_read = request.method() == Method::GET;
+    let is_timed = is_read && !waits_for_operation(path);
+    let (request, unread) = if !is_read && is_streamed(path) {
         let (request, unread) = share_body(request);
         (request, Some(unread))
     } else {
@@ -107,6 +108,11 @@ where
         error!(path, "no response within {time_limit:?}: this is a bug in Menagerie");
         problem(&AppError::Internal { request_id: String::new() })
     })
+}
+
+/// Returns whether a GET request takes as long as the operation that it asks about.
+fn waits_for_operation(path: &str) -> bool {
+    path.ends_with("/znode/result") || path.ends_with("/znode/import/result")
 }
 
 /// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while
@@ -244,6 +250,18 @@ mod tests {
             status_of_slow_handler(Method::GET, Duration::from_secs(600)).await,
             StatusCode::INTERNAL_SERVER_ERROR
         );
+    }
+
+    #[tokio::test]
+    async fn wait_for_operation_does_not_time_out() {
+        for route in ["result", "import/result"] {
+            let path = format!("/api/v1/ensembles/a/b/c/znode/{route}");
+            let request = Request::get(&path).body(Body::empty()).unwrap();
+            let handler =
+                service_fn(|_: Request| sleep(4 * TIME_LIMIT).map(|()| Ok(StatusCode::OK)));
+            let response = call_within_limits(request, &path, handler, TIME_LIMIT).await;
+            assert_eq!(response.status(), StatusCode::OK);
+        }
     }
 
     #[tokio::test]

@@ -7,6 +7,7 @@ pub(crate) mod document;
 mod limits;
 mod retries;
 mod streams;
+mod znode_operations;
 
 use futures::StreamExt;
 use menagerie_model::actions::intent::Intent;

@@ -111,7 +111,7 @@ pub use znodes::change::{
     ChildrenCleared, ChildrenToClear, Subtree, ZnodeChangeResult, ZnodeChangeRow,
 };
 pub use znodes::quota::{SetZnodeQuota, ZnodeQuota};
-pub use znodes::record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
+pub use znodes::record::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodeUpload, ZnodesImported};
 pub use znodes::request::{
     ClearZnode, CopyZnode, CreateZnode, DeleteZnode, SetZnodeAcl, UndoZnodeChange, WriteZnode,
 };

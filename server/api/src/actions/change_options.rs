@@ -1,4 +1,7 @@
-//! The options that changes share: `dryRun`, `request`, `startAt`, `emergency` and `If-Match`.
+//! The options that changes share: `dryRun`, `request`, `startAt`, `emergency`, `wait` and
+//! `If-Match`.
+
+use std::time::Duration;
 
 use axum::{
     extract::FromRequestParts,
@@ -133,6 +136,55 @@ impl ChangeParams {
         }
         .apply(cx)
     }
+}
+
+/// How long to wait for a change to znodes. Other parameters are ignored.
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct WaitParams {
+    /// If the change runs as an operation, wait for at most this many seconds. The response is then
+    /// 202 with the `Operation`. Without it, the response waits for the end.
+    #[param(nullable = false)]
+    wait: Option<u32>,
+}
+
+impl WaitParams {
+    pub(crate) fn wait(&self) -> Option<Duration> {
+        to_duration(self.wait)
+    }
+}
+
+/// [`ChangeParams`] and [`WaitParams`] in one struct, which rejects all other parameters.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct LongChangeParams {
+    #[serde(default)]
+    pub(crate) dry_run: bool,
+    #[serde(default)]
+    request: bool,
+    start_at: Option<String>,
+    emergency: Option<String>,
+    wait: Option<u32>,
+}
+
+impl LongChangeParams {
+    /// Adds the options to the context.
+    pub(crate) fn apply(&self, cx: RequestContext) -> Result<RequestContext> {
+        SubmitParams {
+            request: self.request,
+            start_at: self.start_at.clone(),
+            emergency: self.emergency.clone(),
+        }
+        .apply(cx)
+    }
+
+    pub(crate) fn wait(&self) -> Option<Duration> {
+        to_duration(self.wait)
+    }
+}
+
+pub(crate) fn to_duration(seconds: Option<u32>) -> Option<Duration> {
+    seconds.map(|seconds| Duration::from_secs(seconds.into()))
 }
 
 /// Fails if the request has an `If-Match` header that doesn't match the ensemble's `ETag`.

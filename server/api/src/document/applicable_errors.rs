@@ -87,7 +87,7 @@ pub(super) fn applies_to(name: &str, method: &HttpMethod, path: &str, has_if_mat
                 && !is_update
                 && !path.contains("/znode")
         }
-        "ZnodeConflict" => is_post && path.contains("/znode"),
+        "ZnodeConflict" => (is_post || path.ends_with("/result")) && path.contains("/znode"),
         "LastAdministrator" => is_access && (is_post || is_delete),
         "Changed" => has_if_match,
         "TooLarge" | "NoJson" | "Invalid" => (is_post || is_put) && !is_archive,

@@ -13,14 +13,8 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::EnsembleName;
-use menagerie_service::{
-    Services,
-    znodes::{AppliedChange, Confirmation},
-};
-use menagerie_view::{
-    requests::page::Submitted,
-    znodes::change::{ZnodeChange, action::ZnodeAction, form::ZnodeForm},
-};
+use menagerie_service::{Services, znodes::Confirmation};
+use menagerie_view::znodes::change::{ZnodeChange, action::ZnodeAction, form::ZnodeForm};
 use menagerie_wire::{
     ChangeRequest, ClearZnode, CopyZnode, CreateZnode, DeleteZnode, Page, SetZnodeAcl,
     SetZnodeQuota, UndoZnodeChange, WriteZnode, ZnodeChangeResult, ZnodeChangeRow,
@@ -28,14 +22,16 @@ use menagerie_wire::{
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use super::convert::{self, describe_change, parse_confirmation};
+use super::{
+    convert::{self, describe_change, parse_confirmation},
+    results::respond,
+};
 use crate::{
-    actions::change_options::{ChangeParams, SubmitParams},
+    actions::change_options::{ChangeParams, LongChangeParams, SubmitParams, WaitParams},
     caller::{Caller, EnsemblePath},
     ensemble::single_page,
     extract::{ApiJson, ApiQuery},
     problem::ApiError,
-    requests::respond_requested,
 };
 
 type ChangeResponse = Result<Response, ApiError>;
@@ -175,7 +171,7 @@ pub(crate) async fn write(
     path = "/ensembles/{cluster}/{namespace}/{name}/znode/acl",
     tag = "znodes",
     operation_id = "setZnodeAcl",
-    params(EnsemblePath, ChangeParams),
+    params(EnsemblePath, ChangeParams, WaitParams),
     request_body = SetZnodeAcl,
     responses(
         (
@@ -183,13 +179,18 @@ pub(crate) async fn write(
             body = ZnodeChangeResult,
             description = "The result, or a preview with `dryRun=true`."
         ),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+        (
+            status = 202,
+            body = ChangeRequest,
+            description = "The change was filed as a request. Only with `wait`, the body can \
+                instead be the `Operation` that is still running."
+        )
     )
 )]
 pub(crate) async fn set_acl(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiQuery(params): ApiQuery<LongChangeParams>,
     ApiJson(body): ApiJson<SetZnodeAcl>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
@@ -209,7 +210,7 @@ pub(crate) async fn set_acl(
         &cx,
         &name,
         convert::parse_acl(&body)?,
-        convert::parse_acl_confirmation(&body)?,
+        Confirmation { wait: params.wait(), ..convert::parse_acl_confirmation(&body)? },
     )
     .await
 }
@@ -250,7 +251,7 @@ pub(crate) async fn set_quota(
     path = "/ensembles/{cluster}/{namespace}/{name}/znode/copy",
     tag = "znodes",
     operation_id = "copyZnode",
-    params(EnsemblePath, ChangeParams),
+    params(EnsemblePath, ChangeParams, WaitParams),
     request_body = CopyZnode,
     responses(
         (
@@ -258,13 +259,18 @@ pub(crate) async fn set_quota(
             body = ZnodeChangeResult,
             description = "The result, or a preview with `dryRun=true`."
         ),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+        (
+            status = 202,
+            body = ChangeRequest,
+            description = "The change was filed as a request. Only with `wait`, the body can \
+                instead be the `Operation` that is still running."
+        )
     )
 )]
 pub(crate) async fn copy(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiQuery(params): ApiQuery<LongChangeParams>,
     ApiJson(body): ApiJson<CopyZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
@@ -277,7 +283,7 @@ pub(crate) async fn copy(
     path = "/ensembles/{cluster}/{namespace}/{name}/znode/move",
     tag = "znodes",
     operation_id = "moveZnode",
-    params(EnsemblePath, ChangeParams),
+    params(EnsemblePath, ChangeParams, WaitParams),
     request_body = CopyZnode,
     responses(
         (
@@ -285,13 +291,18 @@ pub(crate) async fn copy(
             body = ZnodeChangeResult,
             description = "The result, or a preview with `dryRun=true`."
         ),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+        (
+            status = 202,
+            body = ChangeRequest,
+            description = "The change was filed as a request. Only with `wait`, the body can \
+                instead be the `Operation` that is still running."
+        )
     )
 )]
 pub(crate) async fn move_subtree(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiQuery(params): ApiQuery<LongChangeParams>,
     ApiJson(body): ApiJson<CopyZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
@@ -304,7 +315,7 @@ pub(crate) async fn move_subtree(
     path = "/ensembles/{cluster}/{namespace}/{name}/znode/delete",
     tag = "znodes",
     operation_id = "deleteZnode",
-    params(EnsemblePath, ChangeParams),
+    params(EnsemblePath, ChangeParams, WaitParams),
     request_body = DeleteZnode,
     responses(
         (
@@ -312,13 +323,18 @@ pub(crate) async fn move_subtree(
             body = ZnodeChangeResult,
             description = "The result, or a preview with `dryRun=true`."
         ),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+        (
+            status = 202,
+            body = ChangeRequest,
+            description = "The change was filed as a request. Only with `wait`, the body can \
+                instead be the `Operation` that is still running."
+        )
     )
 )]
 pub(crate) async fn delete(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiQuery(params): ApiQuery<LongChangeParams>,
     ApiJson(body): ApiJson<DeleteZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
@@ -330,35 +346,40 @@ pub(crate) async fn delete(
         &cx,
         &name,
         convert::parse_delete(&body)?,
-        convert::parse_delete_confirmation(&body)?,
+        Confirmation { wait: params.wait(), ..convert::parse_delete_confirmation(&body)? },
     )
     .await
 }
 
-/// Recursively deletes a batch of a znode's children, in name order.
+/// Recursively deletes a znode's children, in name order.
 ///
-/// Repeat the request, with `cleared.last` as `after`, until `cleared.remaining` is 0. Each batch
-/// applies the filter anew.
+/// With `batch`, it stops after that many. To go on, repeat the request with `cleared.last` as
+/// `after`, until `cleared.remaining` is 0.
 #[utoipa::path(
     post,
     path = "/ensembles/{cluster}/{namespace}/{name}/znode/clear",
     tag = "znodes",
     operation_id = "clearZnode",
-    params(EnsemblePath, ChangeParams),
+    params(EnsemblePath, ChangeParams, WaitParams),
     request_body = ClearZnode,
     responses(
         (
             status = 200,
             body = ZnodeChangeResult,
-            description = "The result, or a preview of all batches with `dryRun=true`."
+            description = "The result, or a preview of all that match with `dryRun=true`."
         ),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+        (
+            status = 202,
+            body = ChangeRequest,
+            description = "The change was filed as a request. Only with `wait`, the body can \
+                instead be the `Operation` that is still running."
+        )
     )
 )]
 pub(crate) async fn clear(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<ChangeParams>,
+    ApiQuery(params): ApiQuery<LongChangeParams>,
     ApiJson(body): ApiJson<ClearZnode>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
@@ -366,7 +387,7 @@ pub(crate) async fn clear(
         return plan(&services, &cx, &name, ZnodeAction::Clear, convert::clear_form(&body)?).await;
     }
     let (clear, confirmation) = convert::parse_clear(&body)?;
-    apply(&services, &cx, &name, clear, confirmation).await
+    apply(&services, &cx, &name, clear, Confirmation { wait: params.wait(), ..confirmation }).await
 }
 
 /// Undoes a change from the last 30 days, unless the znodes have been modified since.
@@ -375,22 +396,29 @@ pub(crate) async fn clear(
     path = "/ensembles/{cluster}/{namespace}/{name}/znode/undo",
     tag = "znodes",
     operation_id = "undoZnodeChange",
-    params(EnsemblePath, SubmitParams),
+    params(EnsemblePath, SubmitParams, WaitParams),
     request_body = UndoZnodeChange,
     responses(
         (status = 200, body = ZnodeChangeResult),
-        (status = 202, body = ChangeRequest, description = "The change was filed as a request.")
+        (
+            status = 202,
+            body = ChangeRequest,
+            description = "The change was filed as a request. Only with `wait`, the body can \
+                instead be the `Operation` that is still running."
+        )
     )
 )]
 pub(crate) async fn undo(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
     params: SubmitParams,
+    ApiQuery(waiting): ApiQuery<WaitParams>,
     ApiJson(body): ApiJson<UndoZnodeChange>,
 ) -> ChangeResponse {
     let cx = params.apply(cx)?;
-    respond(&services, &cx, services.znodes().undo_znode_change(&cx, &name, body.number).await?)
-        .await
+    let outcome =
+        services.znodes().undo_znode_change(&cx, &name, body.number, waiting.wait()).await?;
+    respond(&services, &cx, outcome.map(describe_change)).await
 }
 
 async fn copy_or_move(
@@ -398,7 +426,7 @@ async fn copy_or_move(
     cx: &RequestContext,
     name: &EnsembleName,
     action: ZnodeAction,
-    params: ChangeParams,
+    params: LongChangeParams,
     body: CopyZnode,
 ) -> ChangeResponse {
     if params.dry_run {
@@ -410,6 +438,7 @@ async fn copy_or_move(
         name,
         convert::parse_copy(&body, action)?,
         Confirmation {
+            wait: params.wait(),
             needs_undo: body.needs_undo,
             ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)?
         },
@@ -424,19 +453,8 @@ async fn apply(
     change: ZnodeChange,
     confirmation: Confirmation<'_>,
 ) -> ChangeResponse {
-    respond(services, cx, services.znodes().change_znode(cx, name, &change, confirmation).await?)
-        .await
-}
-
-async fn respond(
-    services: &Services,
-    cx: &RequestContext,
-    submitted: Submitted<AppliedChange>,
-) -> ChangeResponse {
-    match submitted {
-        Submitted::Started(applied) => Ok(Json(describe_change(applied)).into_response()),
-        Submitted::Requested(id) => respond_requested(services, cx, &id).await,
-    }
+    let outcome = services.znodes().change_znode(cx, name, &change, confirmation).await?;
+    respond(services, cx, outcome.map(describe_change)).await
 }
 
 async fn plan(

@@ -4,10 +4,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     form_field::{Field, FieldError},
-    znodes::{
-        Acl, ZnodePath,
-        change::{MAX_ZNODES, ZnodeInputError},
-    },
+    znodes::{Acl, ZnodePath, change::ZnodeInputError},
 };
 use menagerie_service::znodes::{
     AppliedChange, Confirmation, Counter, ImportSummary, Record, invalid,
@@ -135,7 +132,7 @@ pub fn parse_delete(body: &DeleteZnode) -> Result<ZnodeChange> {
 pub fn clear_form(body: &ClearZnode) -> Result<ZnodeForm> {
     let form = ZnodeForm {
         path: body.path.clone(),
-        batch: body.batch.unwrap_or(MAX_ZNODES).to_string(),
+        batch: body.batch.map(|batch| batch.to_string()).unwrap_or_default(),
         czxid: body.czxid.clone(),
         newest: body.pzxid.clone(),
         after: body.after.clone(),
@@ -171,18 +168,18 @@ pub fn parse_clear(body: &ClearZnode) -> Result<(ZnodeChange, Confirmation<'_>)>
     Ok((parse_form(&form, ZnodeAction::Clear, None)?, confirmation))
 }
 
-pub fn parse_znode(body: ZnodeRecord) -> Result<Record> {
+pub fn parse_znode(body: &ZnodeRecord) -> Result<Record> {
     let path = ZnodePath::parse_exported(&body.path)
         .map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
     let data = decode_data(body.text.as_deref(), body.base64.as_deref())?;
-    let entries =
-        if body.acl.is_empty() { vec!["world:anyone:cdrwa".to_owned()] } else { body.acl };
-    let entry = |entry: String| {
+    let open = ["world:anyone:cdrwa".to_owned()];
+    let entries = if body.acl.is_empty() { &open[..] } else { &body.acl[..] };
+    let entry = |entry: &String| {
         entry
             .parse::<Acl>()
-            .map_err(|_| invalid_field(Field::Acl, ZnodeInputError::bad_acl_entry(&entry)))
+            .map_err(|_| invalid_field(Field::Acl, ZnodeInputError::bad_acl_entry(entry)))
     };
-    let acl = entries.into_iter().map(entry).collect::<Result<_>>()?;
+    let acl = entries.iter().map(entry).collect::<Result<_>>()?;
     // A record that names no data must not empty a znode that exists.
     let names_no_data = body.text.is_none() && body.base64.is_none() && body.null.is_none();
     let keeps_data = body.keep_data || names_no_data;
@@ -224,6 +221,8 @@ pub fn describe_import(imported: ImportSummary) -> ZnodesImported {
         conflicts,
         first_conflicts: first,
         counters_behind,
+        no_undo,
+        is_partial: partial,
     } = imported;
     ZnodesImported {
         number,
@@ -233,6 +232,8 @@ pub fn describe_import(imported: ImportSummary) -> ZnodesImported {
         conflicts,
         first: first.iter().map(ToString::to_string).collect(),
         counters_behind: counters_behind.into_iter().map(String::from).collect(),
+        no_undo,
+        partial,
     }
 }
 
@@ -308,7 +309,7 @@ mod tests {
             );
             let line = record.to_line();
             assert_eq!(line.lines().count(), 1);
-            assert_eq!(parse_znode(serde_json::from_str(&line).unwrap()).unwrap(), record);
+            assert_eq!(parse_znode(&serde_json::from_str(&line).unwrap()).unwrap(), record);
         }
     }
 }

@@ -632,6 +632,9 @@ const REST_OPERATIONS: &[(&str, Requirement, Dependency, &str)] = &[
     ),
     ("takeSnapshot", OnEnsemble(Verb::Admin), Independent, ""),
     ("getZnodeUsage", OnEnsemble(Verb::ZnodeRead), Independent, ""),
+    ("getZnodeChangeResult", OnEnsemble(Verb::ZnodeRead), Independent, ""),
+    ("getZnodeImportResult", OnEnsemble(Verb::ZnodeRead), Independent, ""),
+    ("uploadZnodes", OnEnsemble(Verb::ZnodeWrite), Independent, ""),
     (
         "importZnodes",
         OnEnsemble(Verb::ZnodeWrite),

@@ -57,7 +57,7 @@ pub struct ZnodeChangeResult {
     pub counters_behind: Vec<String>,
     /// The result of `clearZnode`.
     pub cleared: Option<ChildrenCleared>,
-    /// In a dry run of `clearZnode`, what all of its batches would delete.
+    /// In a dry run of `clearZnode`, all children that match.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub to_clear: Option<ChildrenToClear>,
@@ -67,7 +67,7 @@ pub struct ZnodeChangeResult {
     pub policy: Option<PolicyDecision>,
 }
 
-/// The result of deleting a batch of children.
+/// The result of deleting children.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"deleted": 50000, "skipped": 2, "remaining": 949998}))]
 pub struct ChildrenCleared {
@@ -75,7 +75,7 @@ pub struct ChildrenCleared {
     /// The number of children skipped: newer ones, those that the filter leaves out, and subtrees
     /// with ephemeral, unreadable or more than 100,000 znodes.
     pub skipped: u64,
-    /// The number of children left for later batches to examine.
+    /// The number of children that were not examined, because `batch` was reached.
     pub remaining: u64,
     /// The name of the last child that was examined, unless none remains. Send it back as `after`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -132,6 +132,11 @@ pub struct Subtree {
     pub first: Vec<String>,
     /// The highest `czxid` in the subtree. Send it back as `newest`.
     pub newest: Option<String>,
+    /// Whether reading ran out of time. Only `count` then covers the whole subtree, and `newest` is
+    /// null.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    #[schema(nullable = false)]
+    pub partial: bool,
 }
 
 /// An entry in a znode's change history.
@@ -213,6 +218,7 @@ impl From<SubtreeSummary> for Subtree {
             ephemeral: subtree.ephemeral,
             first,
             newest: subtree.newest.map(|zxid| zxid.to_string()),
+            partial: subtree.is_partial,
         }
     }
 }

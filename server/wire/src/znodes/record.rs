@@ -1,5 +1,6 @@
 //! Exports and imports of znodes.
 
+use menagerie_model::znodes::change::NoUndo;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -71,8 +72,22 @@ pub struct ZnodeCounter {
     pub sequence: u32,
 }
 
-/// A request to import znodes.
+/// A file whose znodes wait to be imported.
 #[derive(Serialize, Deserialize, ToSchema)]
+#[schema(
+    example = json!({"id": "0199c0de-0000-7000-8000-000000000002", "znodes": 20000, "skipped": []})
+)]
+pub struct ZnodeUpload {
+    /// Send it to `importZnodes` as `upload`.
+    pub id: String,
+    /// The number of znodes in the file.
+    pub znodes: u64,
+    /// The first 10 paths that were left out, because ZooKeeper reserves them.
+    pub skipped: Vec<String>,
+}
+
+/// A request to import znodes. It needs either `znodes` or `upload`.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schema(
     example = json!({
@@ -87,7 +102,17 @@ pub struct ZnodeCounter {
 )]
 pub struct ImportZnodes {
     /// The znodes in export format, parents first.
-    pub znodes: Vec<ZnodeRecord>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub znodes: Option<Vec<ZnodeRecord>>,
+    /// The `id` from `uploadZnodes`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub upload: Option<String>,
+    /// The new path of the first znode, below which the others follow. It doesn't move `counters`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub under: Option<String>,
     /// Counters to advance. If a tree takes several requests, send them with the last, instead of
     /// with their znodes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -101,6 +126,10 @@ pub struct ImportZnodes {
     #[serde(default)]
     #[schema(nullable = false)]
     pub replace: bool,
+    /// Overwrite even if that can't be undone. Without it, such an import is refused.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    #[schema(nullable = false)]
+    pub without_undo: bool,
     /// The reason for the audit log; at most 500 characters. Optional in a dry run.
     #[serde(default)]
     #[schema(example = "CHG-1107", nullable = false)]
@@ -135,4 +164,12 @@ pub struct ZnodesImported {
     /// Parents whose sequence counters are not carried over, so new sequential children would reuse
     /// numbers.
     pub counters_behind: Vec<String>,
+    /// Why the import cannot be undone: `too_large`, `secret` or `unreadable`. Absent if it can.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, nullable = false)]
+    pub no_undo: Option<NoUndo>,
+    /// Whether a dry run stopped after `wait`, and so counts only the first znodes.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    #[schema(nullable = false)]
+    pub partial: bool,
 }

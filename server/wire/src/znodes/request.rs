@@ -223,7 +223,7 @@ pub struct DeleteZnode {
 pub struct ClearZnode {
     #[schema(example = "/queue")]
     pub path: String,
-    /// The maximum number of children to delete, up to the default of 100,000.
+    /// The maximum number of children to delete, the first by name. Without it, all that match.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub batch: Option<u32>,
@@ -259,10 +259,10 @@ pub struct ClearZnode {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub keep_newest: Option<u32>,
-    /// Refuse the batch if it could not be undone, even with `withoutUndo`.
+    /// Refuse the change if it could not be undone, even with `withoutUndo`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub needs_undo: bool,
-    /// Delete the batch even if that can't be undone. Without it, such a batch is refused.
+    /// Delete even if that can't be undone. Without it, such a delete is refused.
     pub without_undo: bool,
     /// The parent's name, as confirmation.
     pub confirm: String,

@@ -57,7 +57,16 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
         .map(|row| row.0)
         .collect();
     expected.retain(|id| {
-        !["listClients", "getClientLoad", "undoZnodeChange", "closeTenantZnodes"].contains(id)
+        ![
+            "listClients",
+            "getClientLoad",
+            "undoZnodeChange",
+            "closeTenantZnodes",
+            "uploadZnodes",
+            "getZnodeChangeResult",
+            "getZnodeImportResult",
+        ]
+        .contains(id)
     });
     assert_eq!(
         ZNODE_OPERATIONS.iter().map(|row| row.0).collect::<BTreeSet<_>>(),
@@ -124,6 +133,14 @@ async fn path_scoped_role_applies_only_to_its_subtree() {
             .0,
         404
     );
+    for (path, expected) in [(&other, 404), (&own, 200)] {
+        let file = json!({ "path": format!("{path}/uploaded") });
+        let (status, upload) = editor.post(&format!("{ensemble_url}/znode/uploads"), &file).await;
+        assert_eq!(status, 201, "{upload}");
+        let import = json!({ "upload": upload["id"], "reason": "x" });
+        let url = format!("{ensemble_url}/znode/import");
+        assert_eq!(editor.post(&url, &import).await.0, expected, "{path}");
+    }
     assert_eq!(kazoo(&zk_address, &other, &read_other).await, before);
 
     let mei = signed_in_user(

@@ -255,8 +255,10 @@ async fn run_restart(fixture: &Fixture) -> OperationId {
 /// Reduces a response to its access decision. Most calls then fail for their input, which counts as
 /// allowed.
 fn classify(route: &Route, answer: &Answer, expected: &str) -> &'static str {
-    // The ID `nothing` doesn't exist, so even an authorized caller gets a 404.
-    let is_missing = route.id == "revokeStatusLink" && expected == "allowed";
+    // Their IDs don't exist, so even an authorized caller gets a 404.
+    let is_missing = ["revokeStatusLink", "getZnodeChangeResult", "getZnodeImportResult"]
+        .contains(&route.id)
+        && expected == "allowed";
     match (answer.status, answer.outcome.as_str()) {
         (500.., _) => "a server error",
         (403, _) | (_, "forbidden") => "forbidden",
