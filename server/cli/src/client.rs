@@ -163,12 +163,29 @@ impl ApiClient {
         query: &[(&str, &str)],
         body: Body,
     ) -> Result<T, Failure> {
-        let failed = |error| Failure::Failed(format!("could not prepare the upload: {error}"));
         let request = self
             .request(Method::POST, path)?
             .query(query)
             .header("content-type", "application/octet-stream")
             .body(body);
+        self.fetch_without_timeout(request).await
+    }
+
+    /// Posts a request whose response can take long to start.
+    pub async fn post_without_timeout<T: DeserializeOwned>(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+        body: &impl Serialize,
+    ) -> Result<T, Failure> {
+        self.fetch_without_timeout(self.request(Method::POST, path)?.query(query).json(body)).await
+    }
+
+    async fn fetch_without_timeout<T: DeserializeOwned>(
+        &self,
+        request: RequestBuilder,
+    ) -> Result<T, Failure> {
+        let failed = |error| Failure::Failed(format!("could not prepare the request: {error}"));
         let client = http_client().connect_timeout(CONNECT_TIMEOUT).build().map_err(failed)?;
         self.fetch_json(RequestBuilder::from_parts(client, request.build().map_err(failed)?)).await
     }
@@ -256,6 +273,14 @@ impl<'de, T: DeserializeOwned> Deserialize<'de> for Reply<T> {
         let json = Value::deserialize(deserializer)?;
         let body = T::deserialize(&json).map_err(D::Error::custom)?;
         Ok(Self { body, json })
+    }
+}
+
+impl<T: DeserializeOwned> Reply<T> {
+    pub fn decode(response: Value) -> Result<Self, Failure> {
+        serde_json::from_value(response).map_err(|error| {
+            Failure::Failed(format!("could not read the server's response: {error}"))
+        })
     }
 }
 

@@ -14,6 +14,7 @@ mod clusters;
 mod declared;
 mod exit;
 mod fleet;
+mod interrupt;
 mod losses;
 mod moves;
 mod opensaola;

@@ -104,7 +104,7 @@ pub(crate) async fn wait_since(
 }
 
 /// Says how far an operation has got, and what its running step waits for.
-fn progress_line(operation: &Operation) -> String {
+pub(crate) fn progress_line(operation: &Operation) -> String {
     let running = operation.progress.iter().find(|step| step.state == StepState::Running);
     let detail =
         running.and_then(|step| step.waiting_for.clone().or_else(|| step.describe_count()));
@@ -118,7 +118,7 @@ fn progress_line(operation: &Operation) -> String {
 }
 
 /// Formats the operation's headline and failure reason.
-fn status_detail(headline: &str, reason: Option<&str>) -> String {
+pub(crate) fn status_detail(headline: &str, reason: Option<&str>) -> String {
     let parts = [Some(headline), reason];
     parts.into_iter().flatten().map(|part| format!(": {}", part.trim_end_matches('.'))).collect()
 }

@@ -1,5 +1,6 @@
 //! Arguments of `menagerie znodes`.
 
+mod change;
 mod clear;
 mod data_dir;
 mod export;
@@ -11,6 +12,7 @@ mod schedule;
 mod source;
 mod submit;
 mod table;
+mod upload;
 
 use std::path::PathBuf;
 
@@ -139,8 +141,7 @@ pub enum ZnodeCommand {
         #[arg(long)]
         without_undo: bool,
     },
-    /// Delete the children of a znode in batches, however many there are. Give its name with
-    /// --confirm.
+    /// Delete the children of a znode, however many there are. Give its name with --confirm.
     ///
     /// Ephemeral znodes and their ancestors stay, and so do children that are created meanwhile. A
     /// child must meet all filters that are given.
@@ -250,6 +251,9 @@ pub struct ImportArgs {
     /// Replace the data of existing znodes.
     #[arg(long)]
     pub replace: bool,
+    /// Replace data without asking, even if that can't be undone.
+    #[arg(long)]
+    pub without_undo: bool,
     /// An entry like `sasl:kafka:cdrwa`, which replaces those whose digests are hidden. Can be
     /// repeated.
     #[arg(long, value_name = "ENTRY")]

@@ -34,6 +34,17 @@ pub struct Schedule {
     pub emergency: Option<String>,
 }
 
+impl Schedule {
+    /// Returns the parameters of a change that may become a request.
+    pub(crate) fn to_query(&self) -> Vec<(&str, &str)> {
+        let mut query = Vec::new();
+        query.extend(self.at.as_deref().map(|at| ("startAt", at)));
+        query.extend(self.emergency.as_deref().map(|reason| ("emergency", reason)));
+        query.push(("request", "true"));
+        query
+    }
+}
+
 /// Posts a change, and returns the response if it started at once.
 ///
 /// Otherwise the change became a request, which is handled by [`report`]. `None` then means that it
@@ -47,15 +58,12 @@ pub(crate) async fn submit<T: DeserializeOwned>(
     schedule: &Schedule,
     should_wait: bool,
 ) -> Result<Option<Reply<T>>, Failure> {
-    let mut query = query.to_vec();
-    query.extend(schedule.at.as_deref().map(|at| ("startAt", at)));
-    query.extend(schedule.emergency.as_deref().map(|reason| ("emergency", reason)));
-    query.push(("request", "true"));
+    let query = [query, &schedule.to_query()[..]].concat();
     let response: Value = client.post(path, &query, body).await?;
     if response["kind"] != "request" {
-        return decode(response).map(Some);
+        return Reply::decode(response).map(Some);
     }
-    report(client, output, &decode(response)?, should_wait).await?;
+    report(client, output, &Reply::decode(response)?, should_wait).await?;
     Ok(None)
 }
 
@@ -133,11 +141,6 @@ fn outcome(state: RequestState, status: String) -> Option<Result<(), Failure>> {
 /// whatever became of the request.
 fn show_request(output: Output, request: &Reply<ChangeRequest>) -> Result<(), Failure> {
     show(output, request, table::request).or_else(Failure::ignore_closed_output)
-}
-
-fn decode<T: DeserializeOwned>(response: Value) -> Result<Reply<T>, Failure> {
-    serde_json::from_value(response)
-        .map_err(|error| Failure::Failed(format!("could not read the server's response: {error}")))
 }
 
 #[cfg(test)]

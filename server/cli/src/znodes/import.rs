@@ -1,46 +1,37 @@
-//! Imports znodes in batches. Existing znodes are skipped, so an interrupted import can be run
-//! again.
+//! Imports znodes as one change. Existing ones are skipped, so an aborted import can be run again.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_model::znodes::{
-    ZnodePath,
-    change::{MAX_COUNTER_STEPS, MAX_DATA_BYTES},
-};
-use menagerie_wire::{ImportZnodes, ZnodeCounter, ZnodeRecord, ZnodesImported};
-use serde_json::json;
+use futures::{StreamExt, TryStreamExt, stream};
+use menagerie_model::znodes::{ZnodePath, change::MAX_DATA_BYTES};
+use menagerie_wire::{ImportZnodes, ZnodeRecord, ZnodesImported};
 
-use super::table;
 use super::{
-    super::{
-        Failure, Output,
-        client::{ApiClient, Reply},
-        progress,
-        run::{ensemble_path, show},
-    },
     ImportArgs,
-    submit::{interrupted, too_many_batches},
+    change::Change,
+    table,
+    upload::{Znodes, encode, upload},
+};
+use crate::{
+    Failure, Output,
+    client::{ApiClient, Reply},
+    progress,
+    run::{ensemble_path, show},
 };
 
-const MAX_BATCH_BYTES: usize = 1_500_000;
-const MAX_BATCH_ZNODES: usize = 1_000;
-const MAX_BATCH_COUNTERS: usize = 250;
-const MAX_LISTED_CONFLICTS: usize = 20;
+/// An import within both limits goes into its request. The server then needn't store it, which for
+/// secret znodes takes an encryption key.
+const MAX_INLINE_BYTES: usize = 1_500_000;
+const MAX_INLINE_ZNODES: usize = 1_000;
+/// Longer text is sent as base64, which adds a third. Escapes can add much more.
+const MAX_TEXT_BYTES: usize = 1_500_000;
+const DRY_RUN: [(&str, &str); 1] = [("dryRun", "true")];
 
 pub struct Import<'a> {
     client: &'a ApiClient,
+    ensemble: &'a str,
     endpoint: Vec<&'a str>,
     options: &'a ImportArgs,
-    /// The path of the first znode, which is mapped to `under`.
-    root: Option<ZnodePath>,
     under: Option<ZnodePath>,
-    batch: Vec<ZnodeRecord>,
-    batch_bytes: usize,
-    /// Sequence counters. Sent last, because creating a child advances its parent's counter.
-    counters: Vec<ZnodeCounter>,
-    has_sent: bool,
-    totals: ZnodesImported,
-    /// The number of znodes in the source, if it is known.
-    pub expected: Option<u64>,
 }
 
 impl<'a> Import<'a> {
@@ -54,191 +45,102 @@ impl<'a> Import<'a> {
             .as_deref()
             .map(|under| parse_path("--under", ZnodePath::or_root(under.trim_end_matches('/'))))
             .transpose()?;
-        Ok(Self {
-            client,
-            endpoint: ensemble_path(ensemble, &["znode", "import"])?,
-            options,
-            root: None,
-            under,
-            batch: Vec::new(),
-            batch_bytes: 0,
-            counters: Vec::new(),
-            has_sent: false,
-            totals: ZnodesImported::default(),
-            expected: None,
-        })
+        let endpoint = ensemble_path(ensemble, &["znode", "import"])?;
+        Ok(Self { client, ensemble, endpoint, options, under })
     }
 
-    /// Queues a znode, and sends the batch if it is full. Parents must come first.
-    pub async fn add(&mut self, mut znode: ZnodeRecord) -> Result<(), Failure> {
-        let bytes = self.prepare(&mut znode).map_err(|failure| self.with_progress(failure))?;
-        if self.batch.len() >= MAX_BATCH_ZNODES || self.batch_bytes + bytes > MAX_BATCH_BYTES {
-            self.send(&[]).await?;
+    /// Imports the znodes, parents first, and prints the totals. `total` is their number, if that
+    /// is known.
+    pub async fn run(
+        &self,
+        output: Output,
+        znodes: Znodes<'_>,
+        total: Option<u64>,
+    ) -> Result<(), Failure> {
+        let Self { client, ensemble, options, .. } = *self;
+        let mut root = None;
+        let mut znodes = znodes.map(|znode| self.prepare(znode?, &mut root)).boxed_local();
+        let (start, is_whole) = read_start(&mut znodes).await?;
+        let path = start.first().map(|znode| znode.path.clone()).unwrap_or_default();
+        let body = if is_whole {
+            ImportZnodes { znodes: Some(start), ..self.to_request() }
+        } else {
+            // A refusal would be lost while the znodes are sent.
+            let empty = ImportZnodes { znodes: Some(Vec::new()), ..self.to_request() };
+            client.post::<ZnodesImported>(&self.endpoint, &DRY_RUN, &empty).await?;
+            let all = stream::iter(start).map(Ok).chain(znodes).boxed_local();
+            let uploaded = upload(client, ensemble, all, total).await?;
+            ImportZnodes { upload: Some(uploaded.id), ..self.to_request() }
+        };
+        progress::set("Comparing the znodes");
+        if options.dry_run {
+            let preview: Reply<ZnodesImported> =
+                client.post_without_timeout(&self.endpoint, &DRY_RUN, &body).await?;
+            return show(output, &preview, table::import_totals);
         }
-        self.batch_bytes += bytes;
-        self.batch.push(znode);
-        Ok(())
+        let submit = &options.submit;
+        let change = Change { client, output, ensemble, action: "import", path: &path, submit };
+        let accept = |body: &mut ImportZnodes| body.without_undo = true;
+        let imported: Option<Reply<ZnodesImported>> =
+            change.post_or_ask(body, "--without-undo", accept).await?;
+        let Some(imported) = imported else { return Ok(()) };
+        show(output, &imported, table::import_totals).or_else(Failure::ignore_closed_output)?;
+        check_counters(imported.body.counters_behind.len())
     }
 
-    /// Gives a znode its target path, sets its counter aside, and returns its size in a request.
-    fn prepare(&mut self, znode: &mut ZnodeRecord) -> Result<usize, Failure> {
+    fn to_request(&self) -> ImportZnodes {
+        ImportZnodes {
+            substitute_acl: self.options.substitute_acl.clone(),
+            replace: self.options.replace,
+            without_undo: self.options.without_undo,
+            reason: self.options.reason.clone(),
+            ..ImportZnodes::default()
+        }
+    }
+
+    /// Gives a znode its target path. `root` keeps the path of the first one, which is mapped to
+    /// `under`.
+    fn prepare(
+        &self,
+        mut znode: ZnodeRecord,
+        root: &mut Option<ZnodePath>,
+    ) -> Result<ZnodeRecord, Failure> {
         if let Some(under) = &self.under {
             let source = parse_path("path", &znode.path)?;
-            let root = self.root.get_or_insert_with(|| source.clone());
+            let root = root.get_or_insert_with(|| source.clone());
             let outside = || {
                 Failure::Usage(format!("--under: {source} is not below {root}, the first znode"))
             };
             znode.path = source.rebase(root, under).ok_or_else(outside)?.as_str().into();
         }
-        if znode.sequence > 0 {
-            self.counters.push(ZnodeCounter {
-                path: znode.path.clone(),
-                sequence: std::mem::take(&mut znode.sequence),
-            });
-        }
-        // Escapes can double the size of text, and base64 only adds a third.
-        if let Some(text) = znode.text.take_if(|text| text.len() > MAX_BATCH_BYTES) {
+        if let Some(text) = znode.text.take_if(|text| text.len() > MAX_TEXT_BYTES) {
             znode.base64 = Some(STANDARD.encode(text));
         }
-        let bytes = serde_json::to_vec(znode)
-            .map_err(|error| Failure::Failed(format!("could not encode a znode: {error}")))?
-            .len();
-        if bytes > MAX_DATA_BYTES / 3 * 4 + MAX_BATCH_BYTES / 2 {
+        let max_bytes = MAX_DATA_BYTES / 3 * 4 + MAX_TEXT_BYTES / 2;
+        if znode.base64.as_ref().is_some_and(|base64| base64.len() > max_bytes) {
             let path = &znode.path;
             return Err(Failure::Usage(format!(
                 "{path} has more than {MAX_DATA_BYTES} bytes, the most that can be imported as one \
                  znode"
             )));
         }
-        Ok(bytes)
-    }
-
-    /// Sends the last batch and the counters, and prints the totals. An import of a single batch
-    /// can become a request.
-    pub async fn finish(mut self, output: Output) -> Result<(), Failure> {
-        let mut body = self.take_batch(&[]);
-        let imported = match self.post(&body).await? {
-            Some(imported) => imported,
-            None if self.has_sent => return Err(self.too_large()),
-            None => {
-                // The request must carry the counters, because no batch follows it.
-                for znode in &mut body.znodes {
-                    znode.sequence = self
-                        .counters
-                        .iter()
-                        .find(|counter| counter.path == znode.path)
-                        .map_or(0, |counter| counter.sequence);
-                }
-                self.counters.clear();
-                match self
-                    .options
-                    .submit
-                    .post::<ZnodesImported>(self.client, output, &self.endpoint, &body)
-                    .await?
-                {
-                    Some(reply) => reply.body,
-                    None => return Ok(()),
-                }
-            }
-        };
-        self.add_to_totals(imported);
-        let counters = std::mem::take(&mut self.counters);
-        let mut rest = counters.as_slice();
-        while !rest.is_empty() {
-            let batch;
-            (batch, rest) = rest.split_at(count_fitting(rest));
-            self.send(batch).await?;
-        }
-        let behind = if self.options.dry_run { 0 } else { self.totals.counters_behind.len() };
-        let mut json = json!(self.totals);
-        // Each batch has its own audit number, so the totals have none.
-        if let Some(fields) = json.as_object_mut() {
-            fields.remove("number");
-        }
-        show(output, &Reply { body: self.totals, json }, table::import_totals)
-            .or_else(Failure::ignore_closed_output)?;
-        check_counters(behind)
-    }
-
-    async fn send(&mut self, counters: &[ZnodeCounter]) -> Result<(), Failure> {
-        let body = self.take_batch(counters);
-        let imported = self.post(&body).await?.ok_or_else(|| self.too_large())?;
-        self.has_sent = true;
-        self.add_to_totals(imported);
-        Ok(())
-    }
-
-    /// Returns `None` if the batch would have to wait as a request.
-    async fn post(&self, body: &ImportZnodes) -> Result<Option<ZnodesImported>, Failure> {
-        self.show_progress();
-        if self.options.dry_run {
-            return self.client.post(&self.endpoint, &[("dryRun", "true")], body).await.map(Some);
-        }
-        self.options
-            .submit
-            .post_batch(self.client, &self.endpoint, body)
-            .await
-            .map_err(|failure| self.with_progress(failure))
-    }
-
-    /// Adds to a failure how many znodes were written before it.
-    pub fn with_progress(&self, failure: Failure) -> Failure {
-        let written = self.totals.created + self.totals.replaced;
-        if written == 0 || self.options.dry_run {
-            failure
-        } else {
-            interrupted(failure, &format!("after {written} znodes"))
-        }
-    }
-
-    fn show_progress(&self) {
-        let done =
-            self.totals.created + self.totals.replaced + self.totals.same + self.totals.conflicts;
-        let verb = if self.options.dry_run { "Compared" } else { "Imported" };
-        let of_total = self.expected.map(|total| format!(" of {total}")).unwrap_or_default();
-        progress::set(format!("{verb} {done}{of_total} znodes"));
-    }
-
-    fn too_large(&self) -> Failure {
-        let way_out = format!(
-            "Import parts of at most {MAX_BATCH_ZNODES} znodes and {MAX_BATCH_BYTES} bytes, \
-             restore a backup"
-        );
-        too_many_batches(self.totals.created + self.totals.replaced, &way_out)
-    }
-
-    fn take_batch(&mut self, counters: &[ZnodeCounter]) -> ImportZnodes {
-        self.batch_bytes = 0;
-        ImportZnodes {
-            znodes: std::mem::take(&mut self.batch),
-            counters: counters.to_vec(),
-            substitute_acl: self.options.substitute_acl.clone(),
-            replace: self.options.replace,
-            reason: self.options.reason.clone(),
-        }
-    }
-
-    fn add_to_totals(&mut self, imported: ZnodesImported) {
-        self.totals.created += imported.created;
-        self.totals.replaced += imported.replaced;
-        self.totals.same += imported.same;
-        self.totals.conflicts += imported.conflicts;
-        self.totals.first.extend(imported.first);
-        self.totals.first.truncate(MAX_LISTED_CONFLICTS);
-        self.totals.counters_behind.extend(imported.counters_behind);
-        self.show_progress();
+        Ok(znode)
     }
 }
 
-/// Returns how many of the first counters go into one request, in which they share a budget of
-/// steps.
-fn count_fitting(counters: &[ZnodeCounter]) -> usize {
-    let mut steps = 0;
-    let fitting = counters.iter().take(MAX_BATCH_COUNTERS).take_while(|counter| {
-        steps += u64::from(counter.sequence);
-        steps <= u64::from(MAX_COUNTER_STEPS)
-    });
-    fitting.count().max(1)
+/// Reads znodes until they no longer fit into a request. Returns them, and whether they are all.
+async fn read_start(znodes: &mut Znodes<'_>) -> Result<(Vec<ZnodeRecord>, bool), Failure> {
+    let mut start = Vec::new();
+    let mut bytes = 0;
+    while let Some(znode) = znodes.try_next().await? {
+        bytes += encode(&znode)?.len();
+        start.push(znode);
+        // One znode always fits.
+        if start.len() > MAX_INLINE_ZNODES || (start.len() > 1 && bytes > MAX_INLINE_BYTES) {
+            return Ok((start, false));
+        }
+    }
+    Ok((start, true))
 }
 
 /// Fails if the sequence counters of any parents were not carried over.

@@ -1,12 +1,9 @@
 //! Runs the `menagerie znodes` subcommands.
 
-use std::{
-    fs,
-    io::{IsTerminal, Read},
-    path::Path,
-};
+use std::{fs, io::Read, path::Path};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
+use futures::{StreamExt, stream};
 use menagerie_model::kubernetes::quantity::Quantity;
 use menagerie_wire::{
     CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, SetZnodeAcl, SetZnodeQuota, Stat,
@@ -16,6 +13,7 @@ use serde::Serialize;
 
 use super::{
     DataArgs, SubmitArgs, TargetArgs, ZnodeCommand,
+    change::Change,
     clear::clear,
     export::Export,
     folder,
@@ -71,7 +69,7 @@ pub(crate) async fn run(
                 reason: target.reason.clone(),
                 ..CreateZnode::default()
             };
-            post_change(client, output, &target.ensemble, &target.submit, "create", &body).await
+            post_change(Change::new(client, output, target, "create"), &body).await
         }
         ZnodeCommand::Set { target, data, version } => {
             set(client, output, target, data, *version).await
@@ -79,7 +77,7 @@ pub(crate) async fn run(
         ZnodeCommand::Acl { target, entries, version, all, allow_lockout } => {
             let version =
                 version_or_current(client, target, |stat| stat.aversion, *version).await?;
-            let body = |allow_lockout| SetZnodeAcl {
+            let body = SetZnodeAcl {
                 path: target.path.clone(),
                 czxid: target.czxid.clone().unwrap_or_default(),
                 confirm: target.confirm.clone(),
@@ -87,11 +85,12 @@ pub(crate) async fn run(
                 version,
                 acl: entries.clone(),
                 below: *all,
-                allow_lockout,
+                allow_lockout: *allow_lockout,
                 ..SetZnodeAcl::default()
             };
-            post_or_ask(client, output, target, "acl", "--allow-lockout", *allow_lockout, body)
-                .await
+            let change = Change::new(client, output, target, "acl");
+            let accept = |body: &mut SetZnodeAcl| body.allow_lockout = true;
+            show_change(output, change.post_or_ask(body, "--allow-lockout", accept).await?)
         }
         ZnodeCommand::Quota { target, znodes, bytes, hard_znodes, hard_bytes } => {
             let body = SetZnodeQuota {
@@ -105,29 +104,15 @@ pub(crate) async fn run(
                 hard_bytes: parse_amount("--hard-bytes", hard_bytes.as_deref())?,
                 version: None,
             };
-            post_change(client, output, &target.ensemble, &target.submit, "quota", &body).await
+            post_change(Change::new(client, output, target, "quota"), &body).await
         }
         ZnodeCommand::Copy { target, to } => {
-            post_change(
-                client,
-                output,
-                &target.ensemble,
-                &target.submit,
-                "copy",
-                &copy_body(target, to),
-            )
-            .await
+            let change = Change { path: to, ..Change::new(client, output, target, "copy") };
+            post_change(change, &copy_body(target, to)).await
         }
         ZnodeCommand::Move { target, to } => {
-            post_change(
-                client,
-                output,
-                &target.ensemble,
-                &target.submit,
-                "move",
-                &copy_body(target, to),
-            )
-            .await
+            let change = Change { path: to, ..Change::new(client, output, target, "move") };
+            post_change(change, &copy_body(target, to)).await
         }
         ZnodeCommand::Delete { target, dry_run: true, .. } => {
             show(output, &plan_deletion(client, target).await?, table::deletion_plan)
@@ -143,15 +128,8 @@ pub(crate) async fn run(
             show_list(output, changes.items, table::changes)
         }
         ZnodeCommand::Undo { ensemble, number, submit } => {
-            post_change(
-                client,
-                output,
-                ensemble,
-                submit,
-                "undo",
-                &UndoZnodeChange { number: *number },
-            )
-            .await
+            let change = Change { client, output, ensemble, action: "undo", path: "/", submit };
+            post_change(change, &UndoZnodeChange { number: *number }).await
         }
         ZnodeCommand::Export { ensemble, path, to } => {
             let export = Export::start(client, ensemble, path).await?;
@@ -166,29 +144,23 @@ pub(crate) async fn run(
         }
         ZnodeCommand::Schedule(args) => super::schedule::run(client, output, args).await,
         ZnodeCommand::Import { ensemble, from, accept_losses, options } => {
-            let mut import = Import::new(client, ensemble, options)?;
+            let import = Import::new(client, ensemble, options)?;
             let (znodes, total) =
                 source::read(from, options.under.is_some(), *accept_losses || options.dry_run)?;
-            import.expected = total;
-            for znode in znodes {
-                let znode = znode.map_err(|failure| import.with_progress(failure))?;
-                import.add(znode).await?;
-            }
-            import.finish(output).await
+            import.run(output, stream::iter(znodes).boxed_local(), total).await
         }
         ZnodeCommand::Transfer { ensemble, to, .. } if ensemble == to => {
             Err(Failure::Usage("within one ensemble, use `menagerie znodes copy`".into()))
         }
         ZnodeCommand::Transfer { ensemble, path, to, options } => {
-            let mut import = Import::new(client, to, options)?;
+            let import = Import::new(client, to, options)?;
             let mut export = Export::start(client, ensemble, path).await?;
             export.shows_progress = false;
-            while let Some(znode) =
-                export.next().await.map_err(|failure| import.with_progress(failure))?
-            {
-                import.add(znode).await?;
-            }
-            import.finish(output).await
+            let znodes = stream::try_unfold(export, |mut export| async move {
+                let znode = export.next().await?;
+                Ok::<_, Failure>(znode.map(|znode| (znode, export)))
+            });
+            import.run(output, znodes.boxed_local(), None).await
         }
         ZnodeCommand::Restore {
             ensemble,
@@ -250,7 +222,7 @@ async fn set(
         }
         body.null = znode.data.is_some_and(|data| data.null);
     }
-    post_change(client, output, &target.ensemble, &target.submit, "write", &body).await
+    post_change(Change::new(client, output, target, "write"), &body).await
 }
 
 async fn plan_deletion(
@@ -275,7 +247,7 @@ async fn delete(
     let plan = plan_deletion(client, target).await?;
     let subtree = plan.body.below.as_ref();
     let newest = newest.or(subtree.and_then(|subtree| subtree.newest.as_deref()));
-    let body = |without_undo| DeleteZnode {
+    let body = DeleteZnode {
         path: target.path.clone(),
         czxid: target.czxid.clone().unwrap_or_default(),
         confirm: target.confirm.clone(),
@@ -285,46 +257,9 @@ async fn delete(
         without_undo,
         ..DeleteZnode::default()
     };
-    post_or_ask(client, output, target, "delete", "--without-undo", without_undo, body).await
-}
-
-/// Posts a change. If the server refuses it for a loss that `flag` accepts, asks the user and posts
-/// it again.
-///
-/// `body` takes whether the loss is accepted.
-async fn post_or_ask<T: Serialize>(
-    client: &ApiClient,
-    output: Output,
-    target: &TargetArgs,
-    action: &str,
-    flag: &str,
-    has_flag: bool,
-    body: impl Fn(bool) -> T,
-) -> Result<(), Failure> {
-    match post_change(client, output, &target.ensemble, &target.submit, action, &body(has_flag))
-        .await
-    {
-        Err(Failure::Refused(problem)) if problem.confirmable => confirm(&problem.title, flag)?,
-        result => return result,
-    }
-    post_change(client, output, &target.ensemble, &target.submit, action, &body(true)).await
-}
-
-/// Prints a warning, and asks whether to go ahead. Without a terminal it fails, and names `flag`.
-pub(super) fn confirm(warning: &str, flag: &str) -> Result<(), Failure> {
-    progress::note(&format!("warning: {warning}"));
-    let refusal = Failure::Blocked(format!("nothing was changed. To go ahead anyway, add {flag}"));
-    if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
-        return Err(refusal);
-    }
-    let mut answer = String::new();
-    let prompt = || {
-        eprint!("Continue? [y/N] ");
-        std::io::stdin().read_line(&mut answer)
-    };
-    progress::suspend(prompt)
-        .map_err(|error| Failure::Usage(format!("could not read the answer: {error}")))?;
-    if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(refusal) }
+    let change = Change::new(client, output, target, "delete");
+    let accept = |body: &mut DeleteZnode| body.without_undo = true;
+    show_change(output, change.post_or_ask(body, "--without-undo", accept).await?)
 }
 
 /// Returns the given version, or else `field` of the znode's current stat.
@@ -359,19 +294,12 @@ fn copy_body(target: &TargetArgs, to: &str) -> CopyZnode {
     }
 }
 
-async fn post_change(
-    client: &ApiClient,
-    output: Output,
-    ensemble: &str,
-    submit: &SubmitArgs,
-    action: &str,
-    body: &impl Serialize,
-) -> Result<(), Failure> {
-    let Some(applied) =
-        submit.post(client, output, &ensemble_path(ensemble, &["znode", action])?, body).await?
-    else {
-        return Ok(());
-    };
+async fn post_change(change: Change<'_>, body: &impl Serialize) -> Result<(), Failure> {
+    show_change(change.output, change.post(body).await?)
+}
+
+fn show_change(output: Output, applied: Option<Reply<ZnodeChangeResult>>) -> Result<(), Failure> {
+    let Some(applied) = applied else { return Ok(()) };
     show(output, &applied, table::change_result).or_else(Failure::ignore_closed_output)?;
     check_counters(applied.body.counters_behind.len())
 }

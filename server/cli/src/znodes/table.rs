@@ -1,6 +1,6 @@
 //! Formats znodes, their changes and portable backups for the terminal.
 
-use menagerie_model::znodes::escape_invisible;
+use menagerie_model::znodes::{change::NoUndo, escape_invisible};
 use menagerie_wire::{
     Backup, Child, ChildrenToClear, JobState, Znode, ZnodeChangeResult, ZnodeChangeRow, ZnodeHit,
     ZnodeQuota, ZnodeUsage, ZnodesImported, language::messages,
@@ -70,17 +70,19 @@ pub fn hits(items: &[ZnodeHit]) -> String {
 }
 
 pub fn change_result(change: &ZnodeChangeResult) -> String {
-    let no_undo = change
-        .no_undo
-        .as_ref()
-        .map(|reason| format!("  can't be undone: {}", reason.into_str().replace('_', " ")))
-        .unwrap_or_default();
+    let no_undo = no_undo_note(change.no_undo);
     format!(
         "{}  change {}{no_undo}{}",
         escape_invisible(&change.path),
         or_dash(change.number),
         counter_warning(&change.counters_behind)
     )
+}
+
+fn no_undo_note(reason: Option<NoUndo>) -> String {
+    reason
+        .map(|reason| format!("  can't be undone: {}", reason.into_str().replace('_', " ")))
+        .unwrap_or_default()
 }
 
 pub fn deletion_plan(plan: &ZnodeChangeResult) -> String {
@@ -93,11 +95,9 @@ pub fn deletion_plan(plan: &ZnodeChangeResult) -> String {
     }
     let Some(subtree) = &plan.below else { return head };
     let paths = list(&subtree.first);
-    format!(
-        "{head}{paths}\n\nTo delete exactly these: --all {} --newest {}",
-        subtree.count,
-        or_dash(subtree.newest.as_ref())
-    )
+    let newest =
+        subtree.newest.as_ref().map(|zxid| format!(" --newest {zxid}")).unwrap_or_default();
+    format!("{head}{paths}\n\nTo delete exactly these: --all {}{newest}", subtree.count)
 }
 
 /// Says in one line whether a deletion can be undone, and how many children it selects.
@@ -183,9 +183,11 @@ pub fn backups(items: &[Backup]) -> String {
 pub fn import_totals(totals: &ZnodesImported) -> String {
     let ZnodesImported { created, replaced, same, conflicts, .. } = totals;
     let conflict_paths: String = totals.first.iter().map(|path| format!("\n  {path}")).collect();
+    let change = totals.number.map(|number| format!("  change {number}")).unwrap_or_default();
+    let no_undo = no_undo_note(totals.no_undo);
     format!(
         "created {created}, replaced {replaced}, unchanged {same}, skipped because their data \
-         differs {conflicts}{conflict_paths}{}",
+         differs {conflicts}{change}{no_undo}{conflict_paths}{}",
         counter_warning(&totals.counters_behind)
     )
 }
