@@ -1,11 +1,23 @@
 //! Parses multipart forms.
 
+use std::{
+    io,
+    sync::{
+        Arc,
+        atomic::{AtomicUsize, Ordering},
+    },
+};
+
 use axum::{
-    body::Bytes,
+    body::{Body, Bytes},
     extract::{FromRequest, Multipart, Request, multipart::MultipartError},
 };
+use futures::StreamExt;
 use menagerie_core::error::{Error, Result};
 use menagerie_model::error::AppError;
+
+/// Leaves room for the headers of all files.
+const MAX_BUFFERED_BYTES: usize = 32 << 20;
 
 /// A field of a form.
 pub struct Part {
@@ -32,6 +44,19 @@ pub(crate) async fn parts(request: Request) -> Result<Vec<Part>> {
         fields.push(Part { name, has_file_name, bytes: field.bytes().await.map_err(map_error)? });
     }
     Ok(fields)
+}
+
+/// Adds the size of each chunk to `buffered`, and fails once that is too much.
+pub fn limit_buffered(body: Body, buffered: Arc<AtomicUsize>) -> Body {
+    Body::from_stream(body.into_data_stream().map(move |chunk| {
+        let chunk = chunk.map_err(io::Error::other)?;
+        let is_too_much = buffered.fetch_add(chunk.len(), Ordering::Relaxed) > MAX_BUFFERED_BYTES;
+        if is_too_much {
+            Err(io::Error::other("the form has too much outside of its fields"))
+        } else {
+            Ok(chunk)
+        }
+    }))
 }
 
 /// Maps the status of an axum rejection to the error for an unreadable form.

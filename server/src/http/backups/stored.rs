@@ -10,7 +10,6 @@ use std::{
 
 use axum::{
     Form,
-    body::Body,
     extract::{FromRequest, Multipart, Request},
     response::Response,
 };
@@ -25,11 +24,8 @@ use serde::Deserialize;
 
 use crate::http::{
     access::{redirect, redirect_with_reason},
-    multipart::form_error,
+    multipart::{form_error, limit_buffered},
 };
-
-/// Leaves room for the headers of all files.
-const MAX_BUFFERED_BYTES: usize = 32 << 20;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -126,19 +122,6 @@ async fn receive_upload(
         upload.add_file(&path, content.map_err(io::Error::other).boxed()).await?;
     }
     services.backups().finish_upload(cx, upload, accepts_no_logs).await.map(drop)
-}
-
-/// Adds the size of each chunk to `buffered`, and fails once that is too much.
-fn limit_buffered(body: Body, buffered: Arc<AtomicUsize>) -> Body {
-    Body::from_stream(body.into_data_stream().map(move |chunk| {
-        let chunk = chunk.map_err(io::Error::other)?;
-        let is_too_much = buffered.fetch_add(chunk.len(), Ordering::Relaxed) > MAX_BUFFERED_BYTES;
-        if is_too_much {
-            Err(io::Error::other("the form has too much outside of its fields"))
-        } else {
-            Ok(chunk)
-        }
-    }))
 }
 
 pub(crate) async fn delete_uploaded(
