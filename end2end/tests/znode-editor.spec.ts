@@ -36,7 +36,7 @@ async function bytes(page: Page, path: string): Promise<Buffer> {
 // A dialog's refused change is logged as a failed request.
 test.use({ tolerates: /status of 409/ });
 
-test('an unchanged save writes the same bytes, and children are deleted in batches', async ({ page }) => {
+test('an unchanged save writes the same bytes, and children are deleted at once', async ({ page }) => {
   test.setTimeout(240_000);
   const parent = `editor-${Date.now()}`;
   await page.goto(znodes);
@@ -65,22 +65,16 @@ test('an unchanged save writes the same bytes, and children are deleted in batch
   await page.getByRole(hasScripts() ? 'button' : 'link', { name: 'Cancel' }).click();
 
   await choose(page, 'Delete children');
-  for (const [left, batch] of hasScripts() ? [['3 children left.', '2']] : [['3 children left.', '2'], ['1 child left.', '1']]) {
-    await expect(page.getByRole('main')).toContainText(left);
-    await page.getByLabel('Batch size').fill(batch);
-    await page.getByLabel('to confirm').fill(parent);
-    if (!hasScripts()) await submit(page, 'Delete this batch');
-  }
+  await expect(page.getByRole('main')).toContainText('3 children left.');
   if (hasScripts()) {
+    await hydrated(page);
     await page.getByLabel('Name pattern').fill('*');
     await expect(page.getByRole('button', { name: 'Delete 3 children' })).toBeDisabled();
     await submit(page, 'Preview');
-    await page.getByLabel('to confirm').fill(parent);
-    await expect(page.getByRole('button', { name: 'Stop', exact: true })).toBeHidden();
-    await submit(page, 'Delete 3 children');
-    await expect(page.getByRole('main')).toContainText('Deleted 3 children.');
-    await page.getByRole('link', { name: 'Back to the znode' }).click();
   }
+  await page.getByLabel('to confirm').fill(parent);
+  await submit(page, 'Delete 3 children');
+  await expect(page.locator('#znode')).toHaveText(`/${parent}`);
   await choose(page, 'Delete');
   await submit(page, 'Delete');
   await expect(page.getByRole('main')).toContainText(`Deleted /${parent}`);

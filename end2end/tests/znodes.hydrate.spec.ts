@@ -159,7 +159,7 @@ test('Delete spares the znode that takes the place of a vanished one', async ({ 
   expect(decodeURIComponent((await preview).url())).toContain(`${root}/third`);
 });
 
-test('the menu leads to the page that deletes children in rounds', async ({ page }) => {
+test('the menu leads to the page that deletes children', async ({ page }) => {
   const root = await openNew(page, ['a']);
   await row(page, root).click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Delete children' }).click();

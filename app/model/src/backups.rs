@@ -225,7 +225,7 @@ pub enum BackupBlocker {
     BadUpload { fault: stored::UploadFault },
     /// The backup doesn't have the znode to bring back, or only as an ephemeral one.
     NotInBackup,
-    /// The subtree to bring back is too large for a preview.
+    /// The subtree to bring back was too large. Only stored errors have it.
     SubtreeTooLarge { max_bytes: u32 },
     /// The point to restore is neither a time nor a zxid.
     NotATime,

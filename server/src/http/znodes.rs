@@ -8,6 +8,8 @@ pub(super) mod export;
 pub(super) mod import;
 mod posted_form;
 
+use std::time::Duration;
+
 use axum::{
     Extension, Json,
     body::Body,
@@ -22,24 +24,21 @@ use menagerie_api::{
 use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_i18n::Messages;
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, OperationId,
     error::AppError,
     requests::RequestId,
     znodes::{Acl, ZnodePath, change::ZnodeBlocker},
 };
 use menagerie_routes as routes;
-use menagerie_service::znodes::{AppliedChange, Confirmation, invalid};
-use menagerie_view::{
-    requests::page::Submitted,
-    znodes::{
-        change::{
-            action::ZnodeAction,
-            form::ZnodeForm,
-            reply::{AppliedReply, RejectionCause, ZnodeReply},
-        },
-        compare::CompareQuery,
-        page::ZnodeChangePage,
+use menagerie_service::znodes::{AppliedChange, Confirmation, Outcome, invalid};
+use menagerie_view::znodes::{
+    change::{
+        action::ZnodeAction,
+        form::ZnodeForm,
+        reply::{AppliedReply, RejectionCause, ZnodeReply},
     },
+    compare::CompareQuery,
+    page::ZnodeChangePage,
 };
 
 use self::posted_form::{PostedForm, read_form};
@@ -48,6 +47,9 @@ use super::forms::{
     submit::{WithSubmit, submit_context},
 };
 use crate::http::{AppState, language, ui};
+
+/// How long a form waits for an operation, before it leads to the operation's page.
+const OPERATION_WAIT: Duration = Duration::from_secs(10);
 
 /// A rejected form and its error, used to render the form's page again.
 #[derive(Clone, Debug)]
@@ -90,13 +92,15 @@ pub(crate) async fn change_znode(
             edited = edited.rebase(&original, &current.form);
         }
         let change = edited.to_change(action, file).map_err(invalid)?;
+        let needs_undo = form.undoable && !form.without_undo;
         let confirmation = Confirmation {
             reason: &form.reason,
             typed_name: &form.confirmation,
             expected: form.observed().map_err(invalid)?,
-            needs_undo: form.undoable,
-            without_undo: !form.undoable,
+            needs_undo,
+            without_undo: !needs_undo,
             allows_lockout: form.lockout,
+            wait: Some(OPERATION_WAIT),
         };
         let submit = routes::SubmitForm {
             start_at: form.start_at.clone(),
@@ -110,7 +114,7 @@ pub(crate) async fn change_znode(
             .await
     };
     match changed.await {
-        Ok(submitted) if wants_reply(&parts.headers) => reply_accepted(submitted),
+        Ok(outcome) if wants_reply(&parts.headers) => reply_accepted(outcome),
         Err(error) if wants_reply(&parts.headers) => {
             let error = problem::log(error, &cx.request_id);
             let cause = RejectionCause::of(&error, &form.path);
@@ -126,15 +130,7 @@ pub(crate) async fn change_znode(
                 .ok_or_debug("could not plan the refused change again");
             reply_rejected(&parts.headers, &error, cause, page)
         }
-        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
-        Ok(Submitted::Started(changed))
-            if changed.cleared.as_ref().is_some_and(|cleared| cleared.remaining > 0) =>
-        {
-            Redirect::to(&routes::clear_znode(&name, &form).to_string()).into_response()
-        }
-        Ok(Submitted::Started(changed)) => {
-            redirect_to_znode(&name, &changed.next_path, &changed.counters_behind)
-        }
+        Ok(outcome) => redirect_accepted(&name, outcome),
         Err(error) => {
             let rejected = RejectedForm { form, problem: problem::log(error, &cx.request_id) };
             parts.method = Method::GET;
@@ -167,12 +163,20 @@ pub(crate) async fn copy_compared_znodes(
     let submitted = async {
         services
             .znodes()
-            .copy_compared_znodes(&submit_context(&cx, &submit)?, &name, &query, &selected, &reason)
+            .copy_compared_znodes(
+                &submit_context(&cx, &submit)?,
+                &name,
+                &query,
+                &selected,
+                &reason,
+                Some(OPERATION_WAIT),
+            )
             .await
     };
     match submitted.await {
-        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
-        Ok(Submitted::Started(imported)) => redirect_with_warning(&page, &imported.counters_behind),
+        Ok(Outcome::Requested(id)) => redirect_to_request(&id),
+        Ok(Outcome::Running(id)) => redirect_to_operation(&id),
+        Ok(Outcome::Done(imported)) => redirect_with_warning(&page, &imported.counters_behind),
         Err(error) => Redirect::to(
             &submit.append_to(page.with_problem(&problem::log(error, &cx.request_id), &reason)),
         )
@@ -188,21 +192,23 @@ pub(crate) async fn undo_znode_change(
     let submitted = async {
         services
             .znodes()
-            .undo_znode_change(&submit_context(&cx, &routes::SubmitForm::default())?, &name, number)
+            .undo_znode_change(
+                &submit_context(&cx, &routes::SubmitForm::default())?,
+                &name,
+                number,
+                Some(OPERATION_WAIT),
+            )
             .await
     };
     match submitted.await {
-        Ok(submitted) if wants_reply(&headers) => reply_accepted(submitted),
+        Ok(outcome) if wants_reply(&headers) => reply_accepted(outcome),
         Err(error) if wants_reply(&headers) => reply_rejected(
             &headers,
             &problem::log(error, &cx.request_id),
             RejectionCause::Other,
             None,
         ),
-        Ok(Submitted::Requested(id)) => redirect_to_request(&id),
-        Ok(Submitted::Started(changed)) => {
-            redirect_to_znode(&name, &changed.next_path, &changed.counters_behind)
-        }
+        Ok(outcome) => redirect_accepted(&name, outcome),
         Err(error) => {
             let kind = problem::log(error, &cx.request_id);
             let path =
@@ -216,22 +222,25 @@ fn wants_reply(headers: &HeaderMap) -> bool {
     headers.get(header::ACCEPT).is_some_and(|accepted| accepted == "application/json")
 }
 
-fn reply_accepted(submitted: Submitted<AppliedChange>) -> Response {
-    let reply = match submitted {
-        Submitted::Requested(id) => ZnodeReply::Requested(id),
-        Submitted::Started(AppliedChange {
-            number,
-            path,
-            next_path,
-            no_undo,
-            counters_behind,
-            cleared,
-        }) => ZnodeReply::Applied(AppliedReply {
-            undo: no_undo.is_none().then_some(number),
-            path,
-            next_path,
-            counters_behind,
-            cleared,
+fn redirect_accepted(name: &EnsembleName, outcome: Outcome<AppliedChange>) -> Response {
+    match outcome {
+        Outcome::Requested(id) => redirect_to_request(&id),
+        Outcome::Running(id) => redirect_to_operation(&id),
+        Outcome::Done(applied) => {
+            redirect_to_znode(name, &applied.next_path, &applied.counters_behind)
+        }
+    }
+}
+
+fn reply_accepted(outcome: Outcome<AppliedChange>) -> Response {
+    let reply = match outcome {
+        Outcome::Requested(id) => ZnodeReply::Requested(id),
+        Outcome::Running(id) => ZnodeReply::Running(id),
+        Outcome::Done(applied) => ZnodeReply::Applied(AppliedReply {
+            undo: applied.no_undo.is_none().then_some(applied.number),
+            path: applied.path,
+            next_path: applied.next_path,
+            counters_behind: applied.counters_behind,
         }),
     };
     Json(reply).into_response()
@@ -259,6 +268,10 @@ fn reply_rejected(
 
 pub(crate) fn redirect_to_request(id: &RequestId) -> Response {
     Redirect::to(&routes::request(id).to_string()).into_response()
+}
+
+fn redirect_to_operation(id: &OperationId) -> Response {
+    Redirect::to(&routes::operation(id).to_string()).into_response()
 }
 
 /// Redirects to a znode after a change, with a warning if sequence counters were lost.

@@ -208,18 +208,11 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             );
         }
         BackupBlocker::SubtreeTooLarge { max_bytes } => {
-            let advice = message!(
-                "Choose a smaller path, or restore everything into an empty ensemble. The command \
-                 menagerie znodes import takes an export or a portable backup of any size.",
-                "请选择更小的路径，或将全部数据恢复到空集群。命令 menagerie znodes import \
-                 可导入任意大小的导出文件或可移植备份。"
-            );
+            let advice =
+                message!("That limit no longer applies. Try again.", "该限制已不再适用。请重试。");
             let limit = (ZNODES.bytes)(max_bytes.into());
             return (
-                message!(
-                    "The console brings back at most {limit} at once.",
-                    "控制台一次最多找回 {limit}。"
-                ),
+                message!("The subtree had more than {limit}.", "该子树超过了 {limit}。"),
                 advice,
             );
         }

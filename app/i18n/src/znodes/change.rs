@@ -109,6 +109,11 @@ pub struct ZnodeChangeMessages {
     pub accept_stale: &'static str,
     pub sign_in_advice: &'static str,
     pub no_reply: Explained,
+    /// Accepts that a large change may turn out to have no undo.
+    pub accept_loss: &'static str,
+    /// Links to the operation of a change that hasn't ended yet.
+    pub running: &'static str,
+    pub rest_waits: Explained,
     pub requested: fn(u64) -> String,
     pub dismiss: &'static str,
     /// Reports a change, or an undo if the action is `None`. Takes the resulting path.

@@ -75,9 +75,10 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
         ZnodeBlocker::TooMany { max } => advice(
             message!("{path} has more than {}.", "{path} 超过 {}。", count::znodes(max)),
             text!(
-                "Change smaller parts of it. To delete it, first use Delete children, or menagerie \
-                 znodes clear.",
-                "请分批修改。如要删除，请先使用“删除子节点”或 menagerie znodes clear。"
+                "They could not be counted in time. Change smaller parts of it. To delete it, \
+                 first use Delete children, or menagerie znodes clear.",
+                "未能及时统计其数量。请分批修改。\
+                 如要删除，请先使用“删除子节点”或 menagerie znodes clear。"
             ),
         ),
         ZnodeBlocker::TooManyBytes { max } => advice(
@@ -225,9 +226,9 @@ pub fn blocker(path: &ZnodePath, blocker: ZnodeBlocker) -> (String, String) {
                 no_undo(reason)
             ),
             text!(
-                "To go on without one, confirm the form again, or delete with --without-undo \
+                "To go on without one, confirm that in the form, or use --without-undo \
                  (REST: withoutUndo).",
-                "如要继续，请再次确认表单，或在删除时加上 --without-undo（REST：withoutUndo）。"
+                "如要继续，请在表单中确认，或加上 --without-undo（REST：withoutUndo）。"
             ),
         ),
         ZnodeBlocker::NotCompleted => advice(

@@ -43,7 +43,7 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
         ZnodeAction::Quota => text!("Save quota", "保存配额"),
         ZnodeAction::Copy => text!("Copy", "复制"),
         ZnodeAction::Move => text!("Move", "移动"),
-        ZnodeAction::Clear => text!("Delete this batch", "删除这一批"),
+        ZnodeAction::Clear => text!("Delete children", "删除子节点"),
         ZnodeAction::Delete => text!("Delete", "删除"),
     },
     cancel: text!("Cancel", "取消"),
@@ -137,6 +137,14 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
     no_limits: text!("Leave all fields empty to remove the quota.", "全部留空即可移除配额。"),
     subtree: text!("Znodes", "Znode"),
     subtree_summary: |subtree| {
+        if subtree.is_partial {
+            return message!(
+                "{} with at least {}",
+                "{}，至少 {}",
+                count::znodes(subtree.count),
+                bytes(subtree.bytes)
+            );
+        }
         let ephemeral = if subtree.ephemeral == 0 {
             String::new()
         } else {
@@ -337,6 +345,15 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
             "修改可能已生效。重试前请先检查节点。"
         ),
     },
+    accept_loss: text!("Go on even if no undo can be stored", "即使无法保存撤销所需的数据也继续"),
+    running: text!("The change goes on as an operation.", "此修改正作为操作继续进行。"),
+    rest_waits: Explained {
+        title: text!("The rest has not been changed yet.", "其余部分尚未修改。"),
+        detail: text!(
+            "A large change goes on as an operation. Submit the rest once that has ended.",
+            "一项较大的修改正作为操作继续进行。请在其结束后再提交其余部分。"
+        ),
+    },
     requested: |n| {
         message!(
             "{} filed. Nothing has changed yet.",
@@ -396,8 +413,10 @@ pub const ZNODE_CHANGE: ZnodeChangeMessages = ZnodeChangeMessages {
 pub const fn no_undo(reason: NoUndo) -> &'static str {
     match reason {
         NoUndo::TooLarge => text!(
-            "An undo holds at most 5,000 znodes and 4 MB. Export them first if you may need them.",
-            "撤销最多保存 5,000 个 znode、4 MB 数据。如可能还需要，请先导出。"
+            "An undo holds at most 4 MB for a change to one znode, and 1 GB for a subtree unless \
+             there is a backup store. Export the data first if you may need it.",
+            "修改单个 znode 时，撤销最多保存 4 MB；没有备份存储时，子树最多保存 1 GB。\
+             如可能还需要这些数据，请先导出。"
         ),
         NoUndo::Secret => text!(
             "The path is configured as secret, so its data is never stored.",

@@ -23,10 +23,10 @@ pub const ZNODE_CLEAR: ZnodeClearMessages = ZnodeClearMessages {
     ),
     no_children: text!("It has no children", "没有子节点"),
     no_data: text!("It has no data, nor has any znode below it", "其自身及其下的 znode 都没有数据"),
-    batch_hint: text!(
-        "Children go in order of name, each with everything below it. Ephemeral znodes stay, and \
-         so do children created from now on.",
-        "子节点按名称顺序连同其下内容一起删除。临时节点和此后新建的子节点会保留。"
+    hint: text!(
+        "Each child goes with everything below it. Ephemeral znodes stay, and so do children \
+         created from now on.",
+        "子节点连同其下内容一起删除。临时节点和此后新建的子节点会保留。"
     ),
     preview: text!("Preview", "预览"),
     summary,
@@ -42,19 +42,6 @@ pub const ZNODE_CLEAR: ZnodeClearMessages = ZnodeClearMessages {
             message!("Delete {}", "删除 {}", count::children(preview.children))
         }
     },
-    stop: text!("Stop", "停止"),
-    running: |n| {
-        message!(
-            "Deleted {} so far. Leaving this page stops the run.",
-            "目前已删除 {}。离开此页面会停止删除。",
-            count::children(n)
-        )
-    },
-    stopping: text!("Stopping after this batch.", "将在这一批之后停止。"),
-    stopped: |n| {
-        message!("Stopped after deleting {}.", "已停止，此前删除了 {}。", count::children(n))
-    },
-    done: |n| message!("Deleted {}.", "已删除 {}。", count::children(n)),
     back: text!("Back to the znode", "返回该 znode"),
 };
 

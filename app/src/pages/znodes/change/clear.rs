@@ -1,22 +1,14 @@
-//! The form that deletes a znode's children. Without scripts it deletes one batch. With scripts it
-//! posts one after another.
+//! The form that deletes a znode's children, with their filter and its preview.
 
-use leptos::{ev, html, prelude::*, task::spawn_local, web_sys::FormData};
-use leptos_router::hooks::use_navigate;
-use menagerie_model::{
-    form_field::Field as FieldName, requests::RequestId, znodes::escape_invisible,
-};
+use leptos::prelude::*;
+use menagerie_model::{form_field::Field as FieldName, znodes::escape_invisible};
 use menagerie_routes as routes;
-use menagerie_view::{
-    requests::page::Submitted,
-    znodes::{
-        change::{clear::ClearPreview, form::ZnodeForm},
-        page::ZnodeChangePage,
-    },
+use menagerie_view::znodes::{
+    change::{clear::ClearPreview, form::ZnodeForm},
+    page::ZnodeChangePage,
 };
 
 use super::{
-    super::edit::post::{Failure, post},
     InvalidField,
     fields::{confirmations, field_error, hidden_values, reason},
     is_forbidden, policy_fields,
@@ -28,85 +20,12 @@ use crate::{
     ui::Field,
 };
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Phase {
-    Previewed,
-    /// The filter differs from the one that was previewed.
-    Edited,
-    Running,
-    Stopping,
-    Stopped,
-    Done,
-}
-
-/// The state of the batches that the page posts.
-#[derive(Clone, Copy)]
-struct Run {
-    phase: RwSignal<Phase>,
-    deleted: RwSignal<u64>,
-    failure: RwSignal<Option<Failure>>,
-}
-
-impl Run {
-    /// Posts batches until none is left, the user stops them or leaves the page. Returns the
-    /// request, if a policy made a batch wait.
-    async fn post_batches(
-        self,
-        url: routes::Href,
-        fields: FormData,
-    ) -> Result<Option<RequestId>, Failure> {
-        while self.phase.try_get_untracked() == Some(Phase::Running) {
-            let cleared = match post(url.clone(), Some(fields.clone())).await? {
-                Submitted::Requested(id) => return Ok(Some(id)),
-                Submitted::Started(applied) => applied.cleared.unwrap_or_default(),
-            };
-            self.deleted.try_update(|deleted| *deleted += cleared.deleted);
-            let Some(last) = cleared.last else {
-                self.phase.try_set(Phase::Done);
-                return Ok(None);
-            };
-            if fields.set_with_str("after", &last).is_err() {
-                break;
-            }
-        }
-        self.phase.try_set(Phase::Stopped);
-        Ok(None)
-    }
-
-    fn start(self, url: routes::Href, fields: FormData) {
-        self.phase.set(Phase::Running);
-        self.failure.set(None);
-        let navigate = use_navigate();
-        spawn_local(async move {
-            match self.post_batches(url, fields).await {
-                Ok(Some(id)) if !self.phase.is_disposed() => {
-                    navigate(&routes::request(&id).to_string(), Default::default())
-                }
-                Ok(_) => {}
-                Err(failure) => {
-                    let has_deleted = self.deleted.try_get_untracked() > Some(0);
-                    self.phase.try_set(if has_deleted { Phase::Stopped } else { Phase::Previewed });
-                    self.failure.try_set(Some(failure));
-                }
-            }
-        });
-    }
-
-    fn is_busy(self) -> bool {
-        matches!(self.phase.get(), Phase::Running | Phase::Stopping)
-    }
-}
-
 #[component]
 pub fn ClearForm(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
     let text = &messages().znode_clear;
     let invalid = invalid.or_else(|| page.form.clear_filter().err());
-    let run = Run {
-        phase: RwSignal::new(Phase::Previewed),
-        deleted: RwSignal::new(0),
-        failure: RwSignal::new(None),
-    };
-    let form = NodeRef::<html::Form>::new();
+    // Whether the filter differs from the one that was previewed.
+    let is_edited = RwSignal::new(false);
     let url = routes::znode_change(&page.ensemble, page.action, page.path.as_str());
     let hidden = hidden_values(&page).into_iter().chain([
         ("previewed", page.form.filter_key()),
@@ -116,27 +35,26 @@ pub fn ClearForm(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView 
         .map(|(name, value)| view! { <input type="hidden" name=name value=value /> })
         .collect_view();
     let children = page.stat.num_children.unsigned_abs().into();
-    let status =
-        page.clear.clone().map(|preview| reactive(move || status(run, &preview, children)));
-    let confirmation =
-        page.clear.as_ref().filter(|preview| preview.children > 0 || preview.is_partial).map(
-            |preview| {
-                let inputs = erased(view! {
-                    {confirmations(&page)}
-                    {reason(&page, &invalid)}
-                    {policy_fields(&page)}
-                });
-                view! {
-                    <div
-                        class="stack"
-                        hidden=move || matches!(run.phase.get(), Phase::Done | Phase::Stopped)
-                    >
-                        {inputs}
-                        {buttons(&page, preview, run, form)}
-                    </div>
-                }
-            },
-        );
+    let status = page
+        .clear
+        .clone()
+        .map(|preview| reactive(move || status(is_edited.get(), &preview, children)));
+    let deletable =
+        page.clear.as_ref().filter(|preview| preview.children > 0 || preview.is_partial);
+    let confirmation = deletable.map(|preview| {
+        erased(view! {
+            {confirmations(&page)}
+            {reason(&page, &invalid)}
+            {policy_fields(&page)}
+            {delete_button(&page, preview, is_edited)}
+        })
+    });
+    // Enter presses a form's first button, so this one stays before the one that deletes.
+    let preview_button = view! {
+        <button class="btn" name="preview" value="yes">
+            {text.preview}
+        </button>
+    };
     let back = routes::znode(&page.ensemble, page.path.as_str()).to_string();
     let label = (messages().znode_change.title)(page.action, page.path.as_str());
     view! {
@@ -146,34 +64,15 @@ pub fn ClearForm(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView 
             enctype="multipart/form-data"
             action=url.to_string()
             aria-label=label
-            node_ref=form
         >
             <div class="body stack">
-                {hidden}
-                <fieldset
-                    class="stack"
-                    disabled=move || run.is_busy()
-                    on:input=move |_| run.phase.set(Phase::Edited)
-                >
+                {hidden} <fieldset class="stack" on:input=move |_| is_edited.set(true)>
                     <legend>{text.filter}</legend>
                     {filter_fields(&page.form, &invalid)}
-                </fieldset>
-                <Field
-                    name="batch_size"
-                    label=field_label(FieldName::Batch)
-                    value=page.form.batch.clone()
-                    hint=text.batch_hint
-                    error=field_error(&invalid, FieldName::Batch)
-                /> // Enter presses a form's first button, so this one stays before the one that
-                // deletes.
-                <div class="row">
-                    <button class="btn" name="preview" value="yes" disabled=move || run.is_busy()>
-                        {text.preview}
-                    </button>
-                </div> <div class="stack" role="status">
+                </fieldset> <p class="soft">{text.hint}</p> <div class="row">{preview_button}</div>
+                <div class="stack" role="status">
                     {status}
-                </div> {reactive(move || run.failure.get().map(|failure| failure.note()))}
-                {confirmation} <div class="row">
+                </div> {confirmation} <div class="row">
                     <a class="btn plain" data-key="Escape" href=back>
                         {text.back}
                     </a>
@@ -225,45 +124,19 @@ fn filter_checkbox(name: &'static str, is_checked: bool, label: &'static str) ->
     }
 }
 
-/// Renders the preview, or how far the run has got. `children` is the number of all children when
-/// the page was loaded.
-fn status(run: Run, preview: &ClearPreview, children: u64) -> AnyView {
+/// Renders the preview. `children` is the number of all children.
+fn status(is_edited: bool, preview: &ClearPreview, children: u64) -> AnyView {
     let text = &messages().znode_clear;
-    let deleted = run.deleted.get();
-    let progress = |sentence: String| {
-        // Without a value, the bar shows only that something is happening.
-        let value = (!preview.is_partial).then_some(deleted);
-        erased(view! {
-            <p>{sentence}</p>
-            <progress
-                max=preview.children
-                value=value
-                aria-label=messages().znode_change.progress
-            ></progress>
-        })
-    };
-    match run.phase.get() {
-        Phase::Previewed => erased(view! {
-            <p>{(text.children_left)(children)}</p>
-            <p>
-                <strong>{(text.summary)(preview)}</strong>
-            </p>
-            {samples(preview)}
-        }),
-        Phase::Edited => erased(view! { <p>{text.outdated}</p> }),
-        Phase::Running => progress((text.running)(deleted)),
-        Phase::Stopping => progress(text.stopping.to_owned()),
-        Phase::Stopped => erased(view! {
-            <p>
-                <strong>{(text.stopped)(deleted)}</strong>
-            </p>
-        }),
-        Phase::Done => erased(view! {
-            <p>
-                <strong>{(text.done)(deleted)}</strong>
-            </p>
-        }),
+    if is_edited {
+        return erased(view! { <p>{text.outdated}</p> });
     }
+    erased(view! {
+        <p>{(text.children_left)(children)}</p>
+        <p>
+            <strong>{(text.summary)(preview)}</strong>
+        </p>
+        {samples(preview)}
+    })
 }
 
 fn samples(preview: &ClearPreview) -> Option<AnyView> {
@@ -273,7 +146,7 @@ fn samples(preview: &ClearPreview) -> Option<AnyView> {
         .iter()
         .map(|path| view! { <li>{escape_invisible(path.as_str())}</li> })
         .collect_view();
-    let more = preview.children - preview.samples.len() as u64;
+    let more = preview.children.saturating_sub(preview.samples.len() as u64);
     let more = (more > 0)
         .then(|| view! { <li class="soft">{(messages().znode_change.subtree_more)(more)}</li> });
     Some(erased(view! {
@@ -283,43 +156,20 @@ fn samples(preview: &ClearPreview) -> Option<AnyView> {
     }))
 }
 
-fn buttons(
+fn delete_button(
     page: &ZnodeChangePage,
     preview: &ClearPreview,
-    run: Run,
-    form: NodeRef<html::Form>,
+    is_edited: RwSignal<bool>,
 ) -> AnyView {
     let text = &messages().znode_change;
-    let label = RwSignal::new(submit_label(page.policy.as_ref(), (text.submit)(page.action)));
-    let with_scripts =
-        submit_label(page.policy.as_ref(), (messages().znode_clear.delete_all)(preview));
-    Effect::new(move |_| label.set(with_scripts.clone()));
-    let url = routes::znode_change(&page.ensemble, page.action, page.path.as_str());
-    let start = move |event: ev::MouseEvent| {
-        if let Some(Ok(fields)) = form.get_untracked().map(|form| FormData::new_with_form(&form)) {
-            event.prevent_default();
-            run.start(url.clone(), fields);
-        }
-    };
+    let label = submit_label(page.policy.as_ref(), (messages().znode_clear.delete_all)(preview));
     let is_forbidden = is_forbidden(page);
     let undoable =
         page.no_undo.is_none().then(|| view! { <span class="dim">{text.undoable}</span> });
     erased(view! {
         <div class="row">
-            <button
-                class="btn primary danger"
-                disabled=move || is_forbidden || run.phase.get() != Phase::Previewed
-                on:click=start
-            >
-                {reactive(move || label.get())}
-            </button>
-            <button
-                class="btn"
-                type="button"
-                hidden=move || run.phase.get() != Phase::Running
-                on:click=move |_| run.phase.set(Phase::Stopping)
-            >
-                {messages().znode_clear.stop}
+            <button class="btn primary danger" disabled=move || is_forbidden || is_edited.get()>
+                {label}
             </button>
             {undoable}
         </div>

@@ -24,6 +24,10 @@ use crate::{
     ui::{Choice, Field, Icon, IconName, original_field},
 };
 
+/// A change beyond these sizes runs as an operation.
+pub const MANY_ZNODES: u64 = 1_000;
+const MANY_BYTES: u64 = 4_000_000;
+
 #[component]
 pub fn Fields(page: ZnodeChangePage, invalid: InvalidField) -> impl IntoView {
     let hidden = hidden_values(&page)
@@ -322,10 +326,32 @@ pub fn confirmations(page: &ZnodeChangePage) -> AnyView {
             </label>
         }
     });
+    let loss = is_undo_uncertain(page).then(|| accept_loss(form.without_undo));
     erased(view! {
         {recursive}
         {lockout}
+        {loss}
         {name_field}
+    })
+}
+
+/// Returns whether an operation may find that it can't store the undo which the preview promises.
+/// The form may have stopped waiting by then, so it has to ask beforehand.
+pub fn is_undo_uncertain(page: &ZnodeChangePage) -> bool {
+    let (is_partial, znodes, bytes) = match (&page.subtree, &page.clear) {
+        (Some(subtree), _) => (subtree.is_partial, subtree.count, subtree.bytes),
+        (None, Some(clear)) => (clear.is_partial, clear.znodes, clear.bytes),
+        (None, None) => return false,
+    };
+    page.no_undo.is_none() && (is_partial || znodes > MANY_ZNODES || bytes > MANY_BYTES)
+}
+
+pub fn accept_loss(is_checked: bool) -> AnyView {
+    erased(view! {
+        <label class="check">
+            <input type="checkbox" name="without_undo" value="yes" checked=is_checked />
+            <span>{messages().znode_change.accept_loss}</span>
+        </label>
     })
 }
 

@@ -10,8 +10,9 @@ use leptos::{
     wasm_bindgen::{JsCast, JsValue},
     web_sys::{FormData, HtmlFormElement, HtmlInputElement, KeyboardEvent, SubmitEvent},
 };
+use leptos_router::hooks::use_navigate;
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, OperationId,
     error::AppError,
     self_service::policy::CheckResult,
     znodes::{ZnodePath, escape_invisible},
@@ -268,7 +269,13 @@ impl Dialog {
         };
         self.failure.set(None);
         self.progress.set(Some(Progress { done: 0, all: posts.len() }));
-        spawn_local(self.send(subject, posts, self.outcome.get_value()));
+        let outcome = self.outcome.get_value();
+        let navigate = use_navigate();
+        spawn_local(async move {
+            if let Some(operation) = self.send(subject, posts, outcome).await {
+                navigate(&routes::operation(&operation).to_string(), Default::default());
+            }
+        });
     }
 
     fn prepare_posts(
@@ -293,15 +300,27 @@ impl Dialog {
         Ok(posts)
     }
 
-    /// Posts the changes in order, until one fails or the dialog is closed.
-    async fn send(self, subject: Subject, posts: Vec<Post>, mut outcome: Outcome) {
+    /// Posts the changes in order, until one fails or goes on as an operation, or the dialog is
+    /// closed. Returns the operation whose page to open.
+    async fn send(
+        self,
+        subject: Subject,
+        posts: Vec<Post>,
+        mut outcome: Outcome,
+    ) -> Option<OperationId> {
         let sent_text = subject.draft.as_ref().map(|draft| draft.text.get_untracked());
         let all = posts.len();
         let mut done = 0;
         let mut failure = None;
+        let mut running = None;
+        let mut is_open = true;
         for (url, data) in posts {
+            if let Some(operation) = &running {
+                failure = Some(Failure::behind(operation));
+                break;
+            }
             match post(url, Some(data)).await {
-                Ok(submitted) => outcome.add(submitted),
+                Ok(accepted) => running = outcome.add(accepted),
                 // A client was faster. That must not block the rest of a selection.
                 Err(error) if error.cause == RejectionCause::Missing && subject.paths.len() > 1 => {
                 }
@@ -311,7 +330,8 @@ impl Dialog {
                 }
             }
             done += 1;
-            if !self.set_progress(Some(Progress { done, all })) {
+            is_open = self.set_progress(Some(Progress { done, all }));
+            if !is_open {
                 break;
             }
         }
@@ -324,6 +344,10 @@ impl Dialog {
             {
                 editor::close(&draft);
             }
+            // Otherwise the toast links to it, so that the Undo of other changes stays.
+            if is_open && running.is_some() && outcome.only_operation() == running {
+                return running;
+            }
         }
         outcome.report(self.editing, subject.name, Some(subject.action), subject.paths);
         match failure {
@@ -331,6 +355,7 @@ impl Dialog {
             Some(failure) => self.editing.show_toast(move || failure.note()),
             None => {}
         }
+        None
     }
 
     /// Shows why a change failed, after `done` others were accepted.

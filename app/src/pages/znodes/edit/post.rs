@@ -6,18 +6,17 @@ use leptos::{
     wasm_bindgen::JsValue,
     web_sys::{Blob, FormData, js_sys::Array},
 };
-use menagerie_model::{EnsembleName, error::AppError, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName, OperationId, error::AppError, requests::RequestId, znodes::ZnodePath,
+};
 use menagerie_routes as routes;
-use menagerie_view::{
-    requests::page::Submitted,
-    znodes::{
-        change::{
-            action::ZnodeAction,
-            form::ZnodeForm,
-            reply::{AppliedReply, RejectionCause, ZnodeReply},
-        },
-        page::ZnodeChangePage,
+use menagerie_view::znodes::{
+    change::{
+        action::ZnodeAction,
+        form::ZnodeForm,
+        reply::{AppliedReply, RejectionCause, ZnodeReply},
     },
+    page::ZnodeChangePage,
 };
 
 use crate::{
@@ -26,6 +25,12 @@ use crate::{
     server_fns,
     ui::{Note, Shape},
 };
+
+pub enum Accepted {
+    Applied(AppliedReply),
+    Running(OperationId),
+    Requested(RequestId),
+}
 
 #[derive(Clone, Default)]
 pub struct Failure {
@@ -56,6 +61,18 @@ impl From<AppError> for Failure {
 }
 
 impl Failure {
+    /// Says that further changes were not sent, because an ensemble runs one operation at a time.
+    pub fn behind(operation: &OperationId) -> Self {
+        let text = messages().znode_change.rest_waits;
+        let link = (messages().problem.see_operation, routes::operation(operation).to_string());
+        Self {
+            message: text.title.into(),
+            advice: text.detail.into(),
+            link: Some(link),
+            ..Self::default()
+        }
+    }
+
     pub fn note(&self) -> AnyView {
         let link = self.link.clone().map(|(label, href)| {
             view! {
@@ -93,24 +110,26 @@ pub fn set_exact(fields: &FormData, name: &str, value: &str) -> Result<(), JsVal
     fields.set_with_blob(name, &Blob::new_with_str_sequence(&parts)?)
 }
 
-pub async fn post(
-    url: routes::Href,
-    fields: Option<FormData>,
-) -> Result<Submitted<AppliedReply>, Failure> {
+pub async fn post(url: routes::Href, fields: Option<FormData>) -> Result<Accepted, Failure> {
     let body = fields.map_or(JsValue::NULL, JsValue::from);
     let request = Request::post(&url.to_string())
         .header("accept", "application/json")
         .body(body)
         .map_err(|_| no_reply())?;
     let response = request.send().await.map_err(|_| no_reply())?;
-    match json::from_str::<ZnodeReply>(&response.text().await.unwrap_or_default()) {
-        Ok(ZnodeReply::Applied(applied)) => Ok(Submitted::Started(applied)),
-        Ok(ZnodeReply::Requested(id)) => Ok(Submitted::Requested(id)),
+    parse_reply(response.status(), &response.text().await.unwrap_or_default())
+}
+
+pub fn parse_reply(status: u16, body: &str) -> Result<Accepted, Failure> {
+    match json::from_str::<ZnodeReply>(body) {
+        Ok(ZnodeReply::Applied(applied)) => Ok(Accepted::Applied(applied)),
+        Ok(ZnodeReply::Running(id)) => Ok(Accepted::Running(id)),
+        Ok(ZnodeReply::Requested(id)) => Ok(Accepted::Requested(id)),
         Ok(ZnodeReply::Rejected { message, advice, cause, page }) => {
             Err(Failure { message, advice, cause, page, ..Failure::default() })
         }
         // The response comes from a middleware or a proxy.
-        Err(_) => Err(match response.status() {
+        Err(_) => Err(match status {
             400 => AppError::BadRequest.into(),
             401 => AppError::SignedOut.into(),
             413 => AppError::TooLarge.into(),

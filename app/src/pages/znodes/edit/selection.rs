@@ -5,7 +5,11 @@ use leptos::{prelude::*, wasm_bindgen::JsValue, web_sys::FormData};
 use menagerie_model::znodes::{ZnodePath, escape_invisible};
 use menagerie_view::znodes::{change::action::ZnodeAction, page::ZnodeChangePage};
 
-use crate::{adaptations::erased, i18n::messages, pages::znodes::change::warnings};
+use crate::{
+    adaptations::erased,
+    i18n::messages,
+    pages::znodes::change::{fields, warnings},
+};
 
 /// Drops repeated paths, and those that go with a selected ancestor.
 pub fn roots(paths: &[ZnodePath]) -> Vec<ZnodePath> {
@@ -26,6 +30,8 @@ pub fn confirmation(pages: &[ZnodeChangePage]) -> AnyView {
         pages.iter().map(|page| page.subtree.as_ref().map_or(1, |subtree| subtree.count)).sum();
     let rows: Vec<AnyView> =
         pages.iter().enumerate().map(|(index, page)| row(index, page)).collect();
+    let accept_loss =
+        pages.iter().any(fields::is_undo_uncertain).then(|| fields::accept_loss(false));
     erased(view! {
         <div class="paths" tabindex="0" role="region" aria-label=text.subtree>
             <ul class="stack tight">{rows}</ul>
@@ -34,6 +40,7 @@ pub fn confirmation(pages: &[ZnodeChangePage]) -> AnyView {
             <input type="checkbox" name="below" value="yes" required=true />
             <span>{(text.recursive)(ZnodeAction::Delete, total)}</span>
         </label>
+        {accept_loss}
     })
 }
 

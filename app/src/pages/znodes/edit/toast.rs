@@ -2,31 +2,49 @@
 
 use leptos::{prelude::*, task::spawn_local};
 use menagerie_model::{
-    EnsembleName,
+    EnsembleName, OperationId,
     requests::RequestId,
     znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
 use menagerie_view::{
-    requests::page::{RequestQuery, Submitted},
+    requests::page::RequestQuery,
     znodes::change::{action::ZnodeAction, reply::AppliedReply},
 };
 
-use super::{Changed, Editing, post::post};
+use super::{
+    Changed, Editing,
+    post::{Accepted, Failure, post},
+};
 use crate::{adaptations::erased, components::counters_behind, i18n::messages};
 
-/// The changes that one dialog or undo has made or requested.
+/// The changes that one dialog or undo has made, started or requested.
 #[derive(Clone, Default)]
 pub struct Outcome {
     applied: Vec<AppliedReply>,
+    operations: Vec<OperationId>,
     requests: Vec<RequestId>,
 }
 
 impl Outcome {
-    pub fn add(&mut self, submitted: Submitted<AppliedReply>) {
-        match submitted {
-            Submitted::Started(applied) => self.applied.push(applied),
-            Submitted::Requested(id) => self.requests.push(id),
+    /// Returns the change's operation, if that still runs.
+    pub fn add(&mut self, accepted: Accepted) -> Option<OperationId> {
+        match accepted {
+            Accepted::Applied(applied) => self.applied.push(applied),
+            Accepted::Requested(id) => self.requests.push(id),
+            Accepted::Running(id) => {
+                self.operations.push(id.clone());
+                return Some(id);
+            }
+        }
+        None
+    }
+
+    /// Returns the running operation, if there is nothing else to report.
+    pub fn only_operation(&self) -> Option<OperationId> {
+        match self.operations.as_slice() {
+            [id] if self.applied.is_empty() && self.requests.is_empty() => Some(id.clone()),
+            _ => None,
         }
     }
 
@@ -46,7 +64,7 @@ impl Outcome {
                     .flat_map(|applied| [applied.path.clone(), applied.next_path.clone()]),
             );
             editing.notify(&name, Changed { paths, select: last.next_path.clone() });
-        } else if self.requests.is_empty() {
+        } else if self.requests.is_empty() && self.operations.is_empty() {
             return;
         }
         editing.show_toast(move || self.toast(editing, name.clone(), action));
@@ -81,10 +99,18 @@ impl Outcome {
                 </p>
             }
         });
+        let running = self.operations.last().map(|id| {
+            view! {
+                <p>
+                    <a href=routes::operation(id).to_string()>{text.running}</a>
+                </p>
+            }
+        });
         let parents: Vec<ZnodePath> =
             self.applied.iter().flat_map(|applied| applied.counters_behind.clone()).collect();
         erased(view! {
             {done}
+            {running}
             {requested}
             {counters_behind(&parents, parents.len() as u64)}
         })
@@ -106,14 +132,21 @@ fn undo_button(
 }
 
 /// Undoes independent changes. One that fails doesn't stop the others, and can be tried again.
+/// So can those after one that goes on as an operation.
 pub async fn undo(editing: Editing, name: EnsembleName, numbers: Vec<i64>) {
     editing.show_toast(|| view! { <progress aria-label=messages().znode_change.undo></progress> });
     let mut outcome = Outcome::default();
     let mut failed = Vec::new();
     let mut last_failure = None;
+    let mut running = None;
     for number in numbers {
+        if let Some(operation) = &running {
+            failed.push(number);
+            last_failure = Some(Failure::behind(operation));
+            continue;
+        }
         match post(routes::undo_znode_change(&name, number), None).await {
-            Ok(submitted) => outcome.add(submitted),
+            Ok(accepted) => running = outcome.add(accepted),
             Err(failure) => {
                 failed.push(number);
                 last_failure = Some(failure);

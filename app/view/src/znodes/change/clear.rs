@@ -68,7 +68,6 @@ impl ZnodeForm {
             no_data: self.no_data,
             name_pattern: self.name_pattern.clone(),
             keep_newest: self.keep_newest.clone(),
-            batch: self.batch.clone(),
             ..Self::default()
         }
     }

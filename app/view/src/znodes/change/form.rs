@@ -99,7 +99,7 @@ pub struct ZnodeForm {
     /// Whether to include the subtree.
     #[serde(rename = "below", with = "checkbox")]
     pub recursive: bool,
-    /// The maximum number of children to delete.
+    /// The maximum number of children to delete. Empty for all.
     #[serde(rename = "batch_size")]
     pub batch: String,
     /// When the page previewed the children, in milliseconds. Their age is judged as of then.
@@ -128,6 +128,9 @@ pub struct ZnodeForm {
     /// Whether the page promised an undo.
     #[serde(with = "checkbox")]
     pub undoable: bool,
+    /// Whether the user goes on even if that promise can't be kept.
+    #[serde(with = "checkbox")]
+    pub without_undo: bool,
     /// The znode's name, typed to confirm a change to a znode that a session or an operator owns.
     #[serde(rename = "typed")]
     pub confirmation: String,

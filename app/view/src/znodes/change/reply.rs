@@ -1,19 +1,21 @@
 //! The response to a form that a page submits in the background.
 
 use menagerie_model::{
+    OperationId,
     error::AppError,
     requests::RequestId,
     znodes::{ZnodePath, change::ZnodeBlocker},
 };
 use serde::{Deserialize, Serialize};
 
-use super::clear::ClearOutcome;
 use crate::znodes::page::ZnodeChangePage;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ZnodeReply {
     Applied(AppliedReply),
+    /// The change goes on as this operation.
+    Running(OperationId),
     /// Nothing has changed yet.
     Requested(RequestId),
     /// The error comes as text in the user's language, because the browser can't parse every kind.
@@ -64,7 +66,6 @@ pub struct AppliedReply {
     pub next_path: ZnodePath,
     /// Parents whose sequence counters could not be carried over.
     pub counters_behind: Vec<ZnodePath>,
-    pub cleared: Option<ClearOutcome>,
 }
 
 #[cfg(test)]
