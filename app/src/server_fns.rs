@@ -366,7 +366,7 @@ reads! {
         deed: String,
         form: ZnodeForm,
     ) -> Result<(ZnodeChangePage, Option<AppError>), AppError>;
-    /// Previews an import from a file.
+    /// Previews an import from an uploaded file or a backup.
     "get_znode_import" => fn get_znode_import(
         name: EnsembleName,
         #[server(default)] subtree: BringBackQuery,

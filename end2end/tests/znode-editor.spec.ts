@@ -33,8 +33,8 @@ async function bytes(page: Page, path: string): Promise<Buffer> {
   return answer.body();
 }
 
-// A dialog's refused change is logged as a failed request.
-test.use({ tolerates: /status of 409/ });
+// A dialog's refused change, and a refused upload, are logged as failed requests.
+test.use({ tolerates: /status of (409|422)/ });
 
 test('an unchanged save writes the same bytes, and children are deleted at once', async ({ page }) => {
   test.setTimeout(240_000);
@@ -145,6 +145,7 @@ test('a gzipped export of another tool is imported, and a snapshot is refused', 
   };
   await page.goto(znodes);
   await choose(page, 'Import');
+  if (hasScripts()) await hydrated(page);
   await check('snapshot.a');
   await expect(page.getByRole('main')).toContainText('This is a ZooKeeper snapshot');
   await check('zoonavigator-export.gz');

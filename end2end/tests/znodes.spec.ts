@@ -73,6 +73,15 @@ test('a file is checked before it is imported, and a quota counts what came', as
   await page.locator('#file').setInputFiles({ name: 'znodes.jsonl', mimeType: 'text/plain', buffer: Buffer.from(lines) });
   await page.getByRole('button', { name: 'Check' }).click();
   await expect(main).toContainText('2 znodes to create');
+  // Neither a mistake nor a reload loses the file.
+  await page.getByLabel('Import to').fill('no-slash');
+  await page.getByRole('button', { name: 'Check' }).click();
+  await expect(main.getByRole('alert')).toBeVisible();
+  await page.reload();
+  await expect(page.getByLabel('Import to')).toHaveValue('no-slash');
+  await page.getByLabel('Import to').fill('');
+  await page.getByRole('button', { name: 'Check' }).click();
+  await expect(main).toContainText('2 znodes to create');
   await page.getByLabel('Reason').fill('a story');
   await page.getByRole('button', { name: 'Import 2 znodes' }).click();
   await expect(page.locator('pre')).toHaveText('imported');

@@ -31,7 +31,7 @@ mod znodes;
 
 use axum::{Extension, Router, extract::DefaultBodyLimit};
 use menagerie_api::{
-    body_limit::{UPLOAD_LIMIT, ZNODE_FIELDS_LIMIT, ZNODE_LIMIT},
+    body_limit::{UPLOAD_LIMIT, ZNODE_LIMIT},
     handler::{get, post},
 };
 use menagerie_middleware::Middleware;
@@ -57,7 +57,7 @@ pub fn router(state: AppState) -> Router {
         )
         .route(
             "/ensembles/{cluster}/{namespace}/{name}/znodes/import",
-            post(znodes::import::import_znodes).layer(DefaultBodyLimit::max(ZNODE_FIELDS_LIMIT)),
+            post(znodes::import::import_znodes).layer(DefaultBodyLimit::disable()),
         )
         .route(
             "/ensembles/{cluster}/{namespace}/{name}/znodes/export",

@@ -23,11 +23,13 @@ use leptos_axum::{AxumRouteListing, LeptosRoutes, generate_route_list};
 use menagerie_api::problem::problem;
 use menagerie_core::context::RequestContext;
 use menagerie_model::error::AppError;
-use menagerie_view::{
-    access::one_time_secret::OneTimeSecret, opensaola::CheckedUpload, znodes::import::ImportPreview,
-};
+use menagerie_view::{access::one_time_secret::OneTimeSecret, opensaola::CheckedUpload};
 
-use super::{AppState, language, self_service::SubmittedPage, znodes::RejectedForm};
+use super::{
+    AppState, language,
+    self_service::SubmittedPage,
+    znodes::{RejectedForm, import::PostedImport},
+};
 use backend::UserBackend;
 
 /// Builds the routes for the server functions and all pages that require sign-in.
@@ -73,7 +75,7 @@ fn backend_for(state: &AppState, request: &Request) -> BackendHandle {
     let secret = request.extensions().get::<OneTimeSecret>().cloned();
     let policy_page = request.extensions().get::<SubmittedPage>().cloned();
     let review = request.extensions().get::<CheckedUpload>().cloned();
-    let import = request.extensions().get::<ImportPreview>().cloned();
+    let import = request.extensions().get::<PostedImport>().cloned();
     let rejected_form = request.extensions().get::<RejectedForm>().cloned();
     BackendHandle(cx.map(|cx| {
         Arc::new(UserBackend {

@@ -11,8 +11,11 @@ pub struct ZnodeImportMessages {
     pub partial_backup: &'static str,
     pub options: &'static str,
     pub file: &'static str,
-    /// Takes the maximum unpacked size in bytes.
-    pub file_hint: fn(u64) -> String,
+    /// Takes the maximum unpacked size in bytes, if there is one.
+    pub file_hint: fn(Option<u64>) -> String,
+    /// Replaces that hint once a file has been uploaded.
+    pub file_kept: &'static str,
+    pub uploading: &'static str,
     pub destination: &'static str,
     pub destination_hint: &'static str,
     pub replace: &'static str,
@@ -28,4 +31,6 @@ pub struct ZnodeImportMessages {
     pub conflicts: fn(u64) -> String,
     /// The import button. Takes the number of znodes to write.
     pub import: fn(u64) -> String,
+    /// The same button, if that number is unknown.
+    pub import_all: &'static str,
 }

@@ -1,17 +1,22 @@
 //! The import of znodes from an exported file or a backup. A preview first counts the missing,
 //! identical and differing znodes. It uses plain forms, so it works without scripts.
 
-use leptos::prelude::*;
-use menagerie_model::EnsembleName;
+mod upload;
+
+use leptos::{prelude::*, web_sys::SubmitEvent};
+use menagerie_i18n::Explained;
+use menagerie_model::{EnsembleName, znodes::change::ZnodeBlocker};
 use menagerie_routes as routes;
 use menagerie_view::{
     backups::restore::BringBackQuery,
     checkbox,
-    znodes::import::{ImportPage, ImportPreview},
+    znodes::import::{ImportPage, ImportPreview, ImportProblem},
 };
 
+use self::upload::Upload;
+use super::change::fields::{MANY_ZNODES, accept_loss};
 use crate::{
-    adaptations::{erased, reactive, textarea_text},
+    adaptations::{erased, reactive},
     components::{
         Differences, PageTitle, PolicyChecks, ReasonField, SubmitFields, counters_behind,
         submit_label,
@@ -33,13 +38,13 @@ pub fn ZnodeImport() -> impl IntoView {
     );
     let text = &messages().znode_import;
     let title = move || {
-        if subtree.with(|subtree| subtree.path.is_empty()) { text.title } else { text.bring_back }
+        if subtree.with(BringBackQuery::is_file) { text.title } else { text.bring_back }
     };
-    // Outside the loaded part, so that it stays when the preview fails.
-    let options = reactive(move || {
-        let subtree = subtree.get();
-        (!subtree.path.is_empty()).then(|| subtree_options(&name.get(), subtree))
-    });
+    let is_undo_refused = move || {
+        form_error.with_untracked(|error| {
+            matches!(error.znode_blocker(), Some((_, ZnodeBlocker::NoUndo(_))))
+        })
+    };
     view! {
         <PageTitle text=title />
         <div class="view znode-change">
@@ -48,61 +53,146 @@ pub fn ZnodeImport() -> impl IntoView {
             <Loaded
                 resource=page
                 now=|_: &ImportPage| None
-                view=move |page| body(page, &subtree.get_untracked())
+                view=move |page| body(&page, is_undo_refused())
             />
-            {options}
         </div>
     }
 }
 
-fn body(page: ImportPage, subtree: &BringBackQuery) -> AnyView {
-    let preview = match &page.preview {
-        Some(preview) if !subtree.path.is_empty() => preview.clone(),
-        _ => return erased(view! { <FileImport page /> }),
-    };
-    let origin = (messages().znode_import.origin)(subtree);
-    let action = routes::bring_back(&page.ensemble, subtree).to_string();
-    let warning = subtree.partial.then(|| {
-        let title = messages().znode_import.partial_backup;
-        view! { <Note shape=Shape::Warn title detail="" /> }
-    });
+fn body(page: &ImportPage, is_undo_refused: bool) -> AnyView {
+    let text = &messages().znode_import;
+    let rejection = page.rejection.as_ref().map(|rejection| &rejection.problem);
+    let is_undo_refused = is_undo_refused || rejection.is_some_and(|problem| problem.lacks_undo);
+    let problem = rejection.or(page.problem.as_ref()).map(problem_note);
+    let preview =
+        page.preview.as_ref().map(|preview| preview_panel(page, preview, is_undo_refused));
+    if page.query.is_file() {
+        return erased(view! {
+            {problem}
+            {preview}
+            {file_form(page)}
+        });
+    }
+    #[cfg(feature = "hydrate")]
+    keep_upload_in_url(routes::bring_back(&page.ensemble, &page.query).to_string());
+    let origin = preview.is_some().then(|| view! { <p>{(text.origin)(&page.query)}</p> });
+    let warning = page
+        .query
+        .partial
+        .then(|| view! { <Note shape=Shape::Warn title=text.partial_backup detail="" /> });
     erased(view! {
-        <p>{origin}</p>
+        {problem}
+        {origin}
         {warning}
-        <Preview preview action source=messages().exact_backups.then />
+        {preview}
+        {subtree_form(&page.ensemble, &page.query)}
     })
 }
 
-fn subtree_options(name: &EnsembleName, subtree: BringBackQuery) -> AnyView {
+/// Keeps a reload from reading the backup again. It bypasses the router, which would load another
+/// preview.
+#[cfg(feature = "hydrate")]
+fn keep_upload_in_url(url: String) {
+    request_animation_frame(move || {
+        let path = window().location().pathname().unwrap_or_default();
+        if url.split('?').next() == Some(path.as_str())
+            && let Ok(history) = window().history()
+            && let Ok(state) = history.state()
+        {
+            // If this fails, a reload only takes longer.
+            let _ = history.replace_state_with_url(&state, "", Some(&url));
+        }
+    });
+}
+
+fn problem_note(problem: &ImportProblem) -> AnyView {
+    #[cfg(feature = "ssr")]
+    crate::response::set_status(Some(problem.status));
+    let (title, detail) = (problem.message.clone(), problem.advice.clone());
+    erased(view! { <Note shape=Shape::Down title detail /> })
+}
+
+/// Renders a hidden field for each value that isn't empty.
+fn hidden_fields(fields: &[(&'static str, &str)]) -> AnyView {
+    let fields = fields
+        .iter()
+        .filter(|(_, value)| !value.is_empty())
+        .map(|&(name, value)| view! { <input type="hidden" name=name value=value.to_owned() /> });
+    erased(fields.collect_view())
+}
+
+fn subtree_form(name: &EnsembleName, query: &BringBackQuery) -> AnyView {
     let text = &messages().znode_import;
-    let cancel_url = routes::znode(name, &subtree.path).to_string();
-    let BringBackQuery { path, at, backup, portable, partial, from, replace, to, acl } = subtree;
-    let [portable, partial] = [portable, partial].map(|is_set| checkbox::value(is_set).to_owned());
     let action = routes::import_znodes(name).to_string();
-    let kept = [
-        ("at", at),
-        ("backup", backup),
-        ("portable", portable),
-        ("partial", partial),
-        ("from", from),
-    ];
-    let kept = kept.into_iter().filter(|(_, value)| !value.is_empty());
-    let kept = kept
-        .map(|(name, value)| view! { <input type="hidden" name=name value=value /> })
-        .collect_view();
+    let kept = hidden_fields(&[
+        ("at", query.at.as_str()),
+        ("backup", query.backup.as_str()),
+        ("portable", checkbox::value(query.portable)),
+        ("partial", checkbox::value(query.partial)),
+        ("from", query.from.as_str()),
+        ("upload", query.upload.as_str()),
+        ("read", query.read.as_str()),
+    ]);
+    let path = query.path.clone();
+    let options = option_fields(query);
+    let buttons = check_buttons(name, &query.path);
     erased(view! {
         <Panel id="options" title=text.options>
             <form class="body stack" method="get" action=action>
                 {kept}
                 <Field name="path" label=messages().exact_backups.path value=path />
-                {import_options(to, acl, replace, cancel_url)}
+                {options}
+                {buttons}
             </form>
         </Panel>
     })
 }
 
-fn import_options(to: String, acl: String, replace: bool, cancel_url: String) -> AnyView {
+/// The file comes last, because the server needs the destination before it stores the file, and
+/// reads no field after one that it refuses.
+fn file_form(page: &ImportPage) -> AnyView {
     let text = &messages().znode_import;
+    let action = routes::import_znodes(&page.ensemble).to_string();
+    let needs_file = page.query.upload.is_empty();
+    let hint =
+        if needs_file { (text.file_hint)(page.max_bytes) } else { text.file_kept.to_owned() };
+    let upload = Upload::default();
+    let on_submit = move |event: SubmitEvent| upload.on_submit(&event);
+    erased(view! {
+        <section class="panel">
+            <form
+                class="body stack"
+                method="post"
+                enctype="multipart/form-data"
+                action=action
+                on:submit=on_submit
+            >
+                <input type="hidden" name="upload" value=page.query.upload.clone() />
+                {option_fields(&page.query)}
+                <div class="field">
+                    <label for="file">{text.file}</label>
+                    <input
+                        class="in"
+                        type="file"
+                        id="file"
+                        name="file"
+                        required=needs_file
+                        aria-describedby="file-note"
+                    />
+                    <p class="hint" id="file-note">
+                        {hint}
+                    </p>
+                </div>
+                {upload.status()}
+                {check_buttons(&page.ensemble, "")}
+            </form>
+        </section>
+    })
+}
+
+fn option_fields(query: &BringBackQuery) -> AnyView {
+    let text = &messages().znode_import;
+    let (to, acl, replace) = (query.to.clone(), query.acl.clone(), query.replace);
     erased(view! {
         <Field name="to" label=text.destination value=to hint=text.destination_hint />
         <Field
@@ -116,8 +206,14 @@ fn import_options(to: String, acl: String, replace: bool, cancel_url: String) ->
             <input type="checkbox" name="replace" value="yes" checked=replace />
             <span>{text.replace}</span>
         </label>
+    })
+}
+
+fn check_buttons(name: &EnsembleName, path: &str) -> AnyView {
+    let cancel_url = routes::znode(name, path).to_string();
+    erased(view! {
         <div class="row">
-            <button class="btn">{text.check}</button>
+            <button class="btn">{messages().znode_import.check}</button>
             <a class="btn plain" data-key="Escape" href=cancel_url>
                 {messages().znode_change.cancel}
             </a>
@@ -125,94 +221,110 @@ fn import_options(to: String, acl: String, replace: bool, cancel_url: String) ->
     })
 }
 
-#[component]
-fn FileImport(page: ImportPage) -> impl IntoView {
+fn preview_panel(page: &ImportPage, preview: &ImportPreview, is_undo_refused: bool) -> AnyView {
     let text = &messages().znode_import;
-    let action = routes::import_znodes(&page.ensemble).to_string();
-    let cancel_url = routes::znode(&page.ensemble, "").to_string();
-    let (to, acl, replace) = page
-        .preview
-        .as_ref()
-        .map(|preview| (preview.to.clone(), preview.acl.clone(), preview.replace))
-        .unwrap_or_default();
-    view! {
-        {page
-            .preview
-            .map(|preview| view! { <Preview preview action=action.clone() source=text.in_file /> })}
-        <section class="panel">
-            <form class="body stack" method="post" enctype="multipart/form-data" action=action>
-                <div class="field">
-                    <label for="file">{text.file}</label>
-                    <input
-                        class="in"
-                        type="file"
-                        id="file"
-                        name="file"
-                        required=""
-                        aria-describedby="file-note"
-                    />
-                    <p class="hint" id="file-note">
-                        {(text.file_hint)(page.max_bytes)}
-                    </p>
-                </div>
-                {import_options(to, acl, replace, cancel_url)}
-            </form>
-        </section>
-    }
-}
-
-#[component]
-fn Preview(preview: ImportPreview, action: String, source: &'static str) -> impl IntoView {
-    let text = &messages().znode_import;
+    let counts = (text.counts)(preview);
     let conflicts =
         (preview.conflicts > 0).then(|| view! { <p>{(text.conflicts)(preview.conflicts)}</p> });
-    let writes = preview.created + preview.replaced;
-    let buttons = (writes + preview.conflicts > 0).then(|| {
-        let label = submit_label(preview.policy.as_ref(), (text.import)(writes));
-        let submit_fields = preview
-            .policy
-            .clone()
-            .map(|decision| view! { <SubmitFields decision=Some(decision) /> });
-        view! {
-            <ReasonField prompt=preview.reason_prompt.clone() />
-            {submit_fields}
-            <div class="row">
-                {(writes > 0).then(|| view! { <button class="btn primary">{label}</button> })}
-                <button class="btn" name="only" value="chosen">
-                    {text.import_selected}
-                </button> <span class="soft">{text.selected_hint}</span>
-            </div>
-        }
-    });
-    let confirm = (!preview.rows.is_empty()).then(|| {
-        view! {
-            <form class="stack" method="post" enctype="multipart/form-data" action=action>
-                <textarea name="lines" hidden="">
-                    {textarea_text(&preview.lines)}
-                </textarea>
-                <input type="hidden" name="to" value=preview.to.clone() />
-                <input type="hidden" name="acl" value=preview.acl.clone() />
-                {preview
-                    .replace
-                    .then(|| view! { <input type="hidden" name="replace" value="yes" /> })}
-                <Differences rows=preview.rows.clone() source target=text.current can_copy=true />
-                {(!preview.is_complete).then(|| view! { <p class="soft">{text.truncated}</p> })}
-                {buttons}
-            </form>
-        }
-    });
-    let counts = (text.counts)(&preview);
-    view! {
-        <PolicyChecks decision=preview.policy.clone() />
+    let skipped = (!preview.skipped.is_empty())
+        .then(|| view! { <p>{(text.skipped)(&preview.skipped.join(", "))}</p> });
+    let counters = counters_behind(&preview.counters_behind, preview.counters_behind.len() as u64);
+    let confirmation = (preview.is_partial || !preview.rows.is_empty())
+        .then(|| confirmation_form(page, preview, is_undo_refused));
+    let decision = preview.policy.clone();
+    erased(view! {
+        <PolicyChecks decision />
         <Panel id="found" title=text.result>
             <div class="body stack">
                 <p>{counts}</p>
                 {conflicts}
-                {(!preview.skipped.is_empty())
-                    .then(|| view! { <p>{(text.skipped)(&preview.skipped.join(", "))}</p> })}
-                {counters_behind(&preview.counters_behind, preview.counters_behind.len() as u64)}
-                {confirm}
+                {skipped}
+                {counters}
+                {confirmation}
             </div>
         </Panel>
+    })
+}
+
+fn confirmation_form(page: &ImportPage, preview: &ImportPreview, is_undo_refused: bool) -> AnyView {
+    let text = &messages().znode_import;
+    let query = &page.query;
+    let url = BringBackQuery { acl: String::new(), ..query.clone() };
+    let action = routes::bring_back(&page.ensemble, &url).to_string();
+    let hidden = hidden_fields(&[
+        ("upload", query.upload.as_str()),
+        ("to", query.to.as_str()),
+        ("acl", query.acl.as_str()),
+        ("replace", checkbox::value(query.replace)),
+    ]);
+    let source = if query.is_file() { text.in_file } else { messages().exact_backups.then };
+    let rows = preview.rows.clone();
+    let truncated = (!preview.is_complete).then(|| view! { <p class="soft">{text.truncated}</p> });
+    let can_write =
+        preview.is_partial || preview.created + preview.replaced + preview.conflicts > 0;
+    let fields = can_write.then(|| {
+        erased(view! {
+            {undo_confirmation(preview, is_undo_refused)}
+            {submit_fields(page, preview)}
+        })
+    });
+    erased(view! {
+        <form class="stack" method="post" enctype="multipart/form-data" action=action>
+            {hidden}
+            <Differences rows source target=text.current can_copy=true />
+            {truncated}
+            {fields}
+        </form>
+    })
+}
+
+/// Asks whether data may be overwritten without an undo, if that is known to be needed, or if only
+/// the operation can tell.
+fn undo_confirmation(preview: &ImportPreview, is_undo_refused: bool) -> Option<AnyView> {
+    let no_undo = preview.no_undo.filter(|_| preview.replaced > 0);
+    let is_uncertain = preview.is_partial || preview.replaced > MANY_ZNODES;
+    if no_undo.is_none() && !is_undo_refused && !is_uncertain {
+        return None;
     }
+    let warning = no_undo.map(|reason| {
+        let Explained { title, detail } = (messages().znode_change.no_undo)(reason);
+        view! { <Note shape=Shape::Warn title detail /> }
+    });
+    Some(erased(view! {
+        {warning}
+        {accept_loss(false)}
+    }))
+}
+
+fn submit_fields(page: &ImportPage, preview: &ImportPreview) -> AnyView {
+    let text = &messages().znode_import;
+    let mut prompt = preview.reason_prompt.clone();
+    if let Some(rejection) = &page.rejection {
+        prompt.last.clone_from(&rejection.reason);
+    }
+    let start = preview.policy.clone().map(|decision| match &page.rejection {
+        Some(rejection) => {
+            let entered = routes::SubmitForm {
+                start_at: rejection.start_at.clone(),
+                start_zone: rejection.start_zone.clone(),
+                emergency: rejection.emergency.clone(),
+            };
+            erased(view! { <SubmitFields decision=Some(decision) entered /> })
+        }
+        None => erased(view! { <SubmitFields decision=Some(decision) /> }),
+    });
+    let writes = preview.created + preview.replaced;
+    let label = if preview.is_partial { text.import_all.to_owned() } else { (text.import)(writes) };
+    let label = submit_label(preview.policy.as_ref(), label);
+    let import = (preview.is_partial || writes > 0)
+        .then(|| view! { <button class="btn primary">{label}</button> });
+    erased(view! {
+        <ReasonField prompt />
+        {start}
+        <div class="row">
+            {import} <button class="btn" name="only" value="chosen">
+                {text.import_selected}
+            </button> <span class="soft">{text.selected_hint}</span>
+        </div>
+    })
 }

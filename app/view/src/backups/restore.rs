@@ -1,11 +1,13 @@
 //! The choice of what to restore, from either kind of backup.
 
+use std::hash::{DefaultHasher, Hash, Hasher};
+
 use menagerie_model::{EnsembleName, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use crate::{actions::restore::RestorePointForm, checkbox};
 
-/// Names a subtree in a backup, to import it.
+/// Names what to import: a subtree in a backup, or an uploaded file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
 pub struct BringBackQuery {
@@ -31,6 +33,25 @@ pub struct BringBackQuery {
     pub to: String,
     /// ACL entries that replace hidden digests.
     pub acl: String,
+    /// The ID of the upload that holds the znodes.
+    pub upload: String,
+    /// The [`Self::source_key`] with which a backup was read into `upload`.
+    pub read: String,
+}
+
+impl BringBackQuery {
+    pub const fn is_file(&self) -> bool {
+        self.path.is_empty()
+    }
+
+    /// Returns a hash of the fields that decide which znodes are read from a backup. Missing
+    /// ancestors are read only without a destination.
+    pub fn source_key(&self) -> String {
+        let Self { path, at, backup, portable, from, to, .. } = self;
+        let mut hasher = DefaultHasher::new();
+        (path, at, backup, portable, from, to.trim().is_empty()).hash(&mut hasher);
+        format!("{:x}", hasher.finish())
+    }
 }
 
 /// The form that every restore begins with.
@@ -76,4 +97,22 @@ pub enum RestorePreview {
     FillEmpty(EnsembleName, Timestamp),
     /// The import of one subtree.
     BringBack(EnsembleName, BringBackQuery),
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn source_key_changes_only_with_what_is_read() {
+        let key = |path: &str, at: &str, to: &str, replace: bool| {
+            let [path, at, to] = [path, at, to].map(str::to_owned);
+            BringBackQuery { path, at, to, replace, ..BringBackQuery::default() }.source_key()
+        };
+        let first = key("/a", "0x1", "/b", false);
+        assert_eq!(key("/a", "0x1", "/c", true), first);
+        assert_ne!(key("/x", "0x1", "/b", false), first);
+        assert_ne!(key("/a", "0x2", "/b", false), first);
+        assert_ne!(key("/a", "0x1", "", false), first);
+    }
 }

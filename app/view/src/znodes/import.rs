@@ -1,31 +1,55 @@
-//! The preview of importing znodes from a file.
+//! The preview of importing znodes from a file or a backup.
 
-use menagerie_model::{EnsembleName, self_service::policy::PolicyDecision, znodes::ZnodePath};
+use menagerie_model::{
+    EnsembleName,
+    self_service::policy::PolicyDecision,
+    znodes::{ZnodePath, change::NoUndo},
+};
 use serde::{Deserialize, Serialize};
 
-use crate::znodes::{compare::Difference, reason::ReasonPrompt};
+use crate::{
+    backups::restore::BringBackQuery,
+    znodes::{compare::Difference, reason::ReasonPrompt},
+};
 
 /// The data of the import page.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ImportPage {
     pub ensemble: EnsembleName,
-    /// The maximum file size.
-    pub max_bytes: u64,
-    /// Set once a file has been uploaded.
+    /// The maximum size of a file, unpacked, if there is one.
+    pub max_bytes: Option<u64>,
+    /// The input, with the upload that holds its znodes.
+    pub query: BringBackQuery,
+    /// Set once there is an upload, unless there is a `problem`.
     pub preview: Option<ImportPreview>,
+    /// Why the preview failed.
+    pub problem: Option<ImportProblem>,
+    pub rejection: Option<ImportRejection>,
 }
 
-/// A parsed file, compared with the existing znodes.
+/// An error as text in the user's language, because the browser can't parse every kind.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ImportProblem {
+    pub message: String,
+    pub advice: String,
+    pub status: u16,
+    /// Whether the import was refused for want of an undo.
+    pub lacks_undo: bool,
+}
+
+/// A rejected form whose response is the page itself, and the input that the query lacks.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ImportRejection {
+    pub problem: ImportProblem,
+    pub reason: String,
+    pub start_at: String,
+    pub start_zone: String,
+    pub emergency: String,
+}
+
+/// An upload, compared with the existing znodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportPreview {
-    /// The file's lines, which the form submits again.
-    pub lines: String,
-    /// The destination of the first znode. Empty keeps its path.
-    pub to: String,
-    /// The ACL entries that replace masked digests, as entered.
-    pub acl: String,
-    /// Whether to overwrite znodes with different data.
-    pub replace: bool,
     /// The number of znodes to create.
     pub created: u64,
     /// The number of znodes to overwrite.
@@ -34,6 +58,10 @@ pub struct ImportPreview {
     pub same: u64,
     /// The number of znodes that differ and are left unchanged.
     pub conflicts: u64,
+    /// Whether the time ran out. The numbers then cover only the first znodes.
+    pub is_partial: bool,
+    /// Why the import can't be undone.
+    pub no_undo: Option<NoUndo>,
     /// Parents whose sequence counters are too large to be carried over.
     pub counters_behind: Vec<ZnodePath>,
     /// The first paths of the file that were left out.

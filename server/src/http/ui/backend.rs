@@ -10,6 +10,7 @@ use async_trait::async_trait;
 use backon::{ConstantBuilder, Retryable};
 use menagerie_api::problem;
 use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleName, Language, MyId, OperationId,
     actions::{ActionKind, intent::Intent, restart::RestartBy},
@@ -103,7 +104,7 @@ use menagerie_view::{
         change::{action::ZnodeAction, form::ZnodeForm},
         compare::{ComparePage, CompareQuery},
         explorer::{ExplorerOptions, ExplorerPage, WindowQuery},
-        import::{ImportPage, ImportPreview},
+        import::ImportPage,
         page::ZnodeChangePage,
         pasted::extract_path,
         search::{FindPage, FindQuery},
@@ -114,7 +115,10 @@ use menagerie_view::{
 use crate::http::{
     help,
     self_service::SubmittedPage,
-    znodes::{RejectedForm, import::preview_bring_back},
+    znodes::{
+        RejectedForm,
+        import::{self, PostedImport},
+    },
 };
 
 /// Retry count and delay for a page that shows a new secret.
@@ -132,8 +136,8 @@ pub struct UserBackend {
     pub secret: Option<OneTimeSecret>,
     /// The review of an archive that this request uploaded.
     pub review: Option<CheckedUpload>,
-    /// The preview of znodes that this request uploaded.
-    pub import: Option<ImportPreview>,
+    /// The input of an import that this request submitted, and that no URL may hold.
+    pub import: Option<PostedImport>,
     /// A znode change that this request submitted and that was rejected.
     pub rejected_form: Option<RejectedForm>,
 }
@@ -322,14 +326,10 @@ impl Backend for UserBackend {
         name: EnsembleName,
         subtree: BringBackQuery,
     ) -> Result<ImportPage, AppError> {
-        let page = self.map_error(self.services.znodes().open_import(&self.cx, &name))?;
-        if subtree.path.is_empty() {
-            return Ok(ImportPage { preview: self.import.clone(), ..page });
-        }
-        let preview = self.map_error(
-            Box::pin(preview_bring_back(&self.services, &self.cx, &name, subtree)).await,
-        )?;
-        Ok(ImportPage { preview: Some(preview), ..page })
+        let input = self.import.clone().unwrap_or(PostedImport { query: subtree, rejection: None });
+        let text = Messages::for_language(self.language);
+        let page = import::load_page(&self.services, &self.cx, &name, text, input);
+        self.map_error(Box::pin(page).await)
     }
     async fn get_znode_change(
         &self,

@@ -1,9 +1,11 @@
-//! The form handler for importing znodes from a file or a backup.
+//! The page and the form handler for importing znodes from a file or a backup.
 //!
-//! The file is uploaded once. The preview page embeds its content as text, so the import can be
-//! confirmed on any replica and without scripts.
+//! Either becomes an upload, whose ID the forms pass on. A form leads to a URL with all its input,
+//! except if a file comes with ACL entries: these may hold digests, so the response is the page.
 
-use std::collections::HashSet;
+mod form;
+
+use std::time::Duration;
 
 use axum::{
     Extension,
@@ -16,224 +18,235 @@ use menagerie_api::{caller::EnsemblePath, problem};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
-    import_file::{self, Limits},
 };
+use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleName,
+    error::AppError,
     form_field::{Field, FieldError},
     znodes::{
-        ZnodePath,
-        change::{ImportFileError, ZnodeInputError},
+        PathError, ZnodePath,
+        change::{ImportFileError, ZnodeBlocker, ZnodeInputError},
     },
 };
 use menagerie_routes as routes;
 use menagerie_service::{
     Services,
     znodes::{
-        ImportOptions, ImportSummary, MAX_IMPORT_FILE_BYTES, Record, invalid, parse_substitute_acl,
-        substitute_hidden_digests,
+        ImportDifferences, ImportOptions, ImportSource, Outcome, Upload, invalid,
+        parse_substitute_acl,
     },
 };
 use menagerie_view::{
-    backups::restore::BringBackQuery, requests::page::Submitted, znodes::import::ImportPreview,
+    backups::restore::BringBackQuery,
+    znodes::{
+        change::reply::RejectionCause,
+        import::{ImportPage, ImportPreview, ImportProblem, ImportRejection},
+    },
 };
 
-use super::{redirect_to_request, redirect_to_znode};
-use crate::http::{AppState, forms::submit::submit_context, multipart, ui};
+use self::form::ImportForm;
+use super::{
+    OPERATION_WAIT, redirect_to_operation, redirect_to_request, redirect_to_znode, reply_rejected,
+    wants_reply,
+};
+use crate::http::{AppState, forms::submit::submit_context, language, ui};
 
-const MAX_LISTED_SKIPPED: usize = 10;
+const PREVIEW_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The fields of the upload form and the confirmation form.
-#[derive(Default)]
-struct ImportForm {
-    /// The file as JSON lines.
-    lines: String,
-    skipped: Vec<String>,
-    to: String,
-    /// Entries that replace hidden digests.
-    acl: String,
-    replace: bool,
-    /// Set only by the confirmation form.
-    reason: Option<String>,
-    selected: HashSet<ZnodePath>,
-    only_selected: bool,
-    submit: routes::SubmitForm,
+/// The input from which the page is rendered.
+#[derive(Clone, Debug)]
+pub struct PostedImport {
+    pub query: BringBackQuery,
+    pub rejection: Option<ImportRejection>,
 }
 
-/// Previews an uploaded file, or imports one that was previewed.
+/// Stores a file and leads to its preview, or imports an upload. A script that sends the file gets
+/// the upload's ID instead.
 pub(crate) async fn import_znodes(
     State(state): State<AppState>,
     Extension(cx): Extension<RequestContext>,
     EnsemblePath(name): EnsemblePath,
-    Query(subtree): Query<BringBackQuery>,
+    Query(url): Query<BringBackQuery>,
     request: Request,
 ) -> Response {
     let (mut parts, body) = request.into_parts();
-    let mut reason = String::new();
-    let response = async {
-        state.services.znodes().open_import(&cx, &name)?;
-        let form = read_form(Request::from_parts(parts.clone(), body)).await?;
-        form.reason.as_deref().unwrap_or_default().clone_into(&mut reason);
-        let records = parse_records(&form)?;
-        let first = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
-        let services = &state.services;
-        if form.reason.is_none() {
-            let preview = preview_import(services, &cx, &name, records, form).await?;
-            parts.method = Method::GET;
-            parts.extensions.insert(preview);
-            return Ok(
-                ui::render(State(state.clone()), Request::from_parts(parts, Body::empty())).await
-            );
-        }
-        let cx = submit_context(&cx, &form.submit)?;
-        let submitted = if form.only_selected {
-            services.znodes().import_selected(&cx, &name, records, &form.selected, &reason).await?
-        } else {
-            services
-                .znodes()
-                .import_znodes(
-                    &cx,
-                    &name,
-                    records,
-                    ImportOptions { replace: form.replace, reason: &reason, dry_run: false },
-                )
-                .await?
+    let mut form = ImportForm::new(url);
+    let request = Request::from_parts(parts.clone(), body);
+    let problem = match Box::pin(submit(&state.services, &cx, &name, &mut form, request)).await {
+        Ok(Some(response)) => return response,
+        Ok(None) => None,
+        Err(error) => Some(problem::log(error, &cx.request_id)),
+    };
+    let ImportForm { query, reason, submit, .. } = form;
+    if wants_reply(&parts.headers) {
+        return match problem {
+            Some(error) => reply_rejected(&parts.headers, &error, RejectionCause::Other, None),
+            None => query.upload.into_response(),
         };
-        Ok(match submitted {
-            Submitted::Started(imported) => {
-                redirect_to_znode(&name, &first, &imported.counters_behind)
-            }
-            Submitted::Requested(id) => redirect_to_request(&id),
-        })
+    }
+    let reason = reason.unwrap_or_default();
+    if query.is_file() && !query.acl.is_empty() {
+        let routes::SubmitForm { start_at, start_zone, emergency } = submit;
+        let text = Messages::for_language(language::from_headers(&parts.headers));
+        let rejection = problem.map(|error| ImportRejection {
+            problem: describe(text, &error),
+            reason,
+            start_at,
+            start_zone,
+            emergency,
+        });
+        parts.method = Method::GET;
+        parts.extensions.insert(PostedImport { query, rejection });
+        return ui::render(State(state), Request::from_parts(parts, Body::empty())).await;
+    }
+    let page = routes::bring_back(&name, &query);
+    let page = match problem {
+        Some(error) => submit.append_to(page.with_problem(&error, &reason)),
+        None => page.to_string(),
     };
-    let response: Result<Response> = response.await;
-    response.unwrap_or_else(|error| {
-        // A subtree is previewed again, so that the user can retry.
-        let page = routes::bring_back(&name, &subtree)
-            .with_problem(&problem::log(error, &cx.request_id), &reason);
-        Redirect::to(&page).into_response()
-    })
+    Redirect::to(&page).into_response()
 }
 
-/// Previews the import of a subtree from a backup.
-pub(crate) async fn preview_bring_back(
+/// Reads the form, and imports if it is the confirmation. Otherwise it returns `None`.
+async fn submit(
     services: &Services,
     cx: &RequestContext,
     name: &EnsembleName,
-    subtree: BringBackQuery,
-) -> Result<ImportPreview> {
-    let lines = services.backups().read_backed_up_subtree(cx, name, &subtree).await?;
-    let mut form = ImportForm {
-        to: subtree.to.trim().to_owned(),
-        acl: subtree.acl,
-        replace: subtree.replace,
-        ..ImportForm::default()
+    form: &mut ImportForm,
+    request: Request,
+) -> Result<Option<Response>> {
+    services.znodes().import_limit(cx, name)?;
+    form.read(services, cx, name, request).await?;
+    if form.query.upload.is_empty() {
+        return Err(invalid((Field::Data, FieldError::Missing)));
+    }
+    let Some(reason) = form.reason.as_deref() else { return Ok(None) };
+    let upload = services.znodes().get_upload(cx, name, &form.query.upload).await?;
+    let options = ImportOptions {
+        only: if form.only_selected { Some(parse_selection(&form.selected)?) } else { None },
+        without_undo: form.without_undo,
+        reason,
+        ..parse_options(&form.query, OPERATION_WAIT)?
     };
-    read_file(lines.as_bytes(), &mut form)
-        .map_err(|error| invalid_data(FieldError::Znode(error)))?;
-    preview_import(services, cx, name, parse_records(&form)?, form).await
+    let first = options.to.clone().unwrap_or_else(|| upload.first.clone());
+    let cx = submit_context(cx, &form.submit)?;
+    let source = ImportSource::Upload(upload);
+    Ok(Some(match services.znodes().import_znodes(&cx, name, source, options).await? {
+        Outcome::Done(imported) => redirect_to_znode(name, &first, &imported.counters_behind),
+        Outcome::Running(id) => redirect_to_operation(&id),
+        Outcome::Requested(id) => redirect_to_request(&id),
+    }))
 }
 
-async fn preview_import(
+/// Loads the page. A failed preview is a part of it, so that its forms keep the upload.
+pub(crate) async fn load_page(
     services: &Services,
     cx: &RequestContext,
     name: &EnsembleName,
-    records: Vec<Record>,
-    form: ImportForm,
-) -> Result<ImportPreview> {
-    let ImportForm { lines, skipped, to, acl, replace, .. } = form;
-    let (rows, is_complete) = services.znodes().compare_file(cx, name, &records).await?;
-    let ImportSummary { created, replaced, unchanged, conflicts, counters_behind, .. } = services
-        .znodes()
-        .import_znodes(cx, name, records, ImportOptions { replace, reason: "", dry_run: true })
-        .await?
-        .started()
-        .unwrap_or_default();
+    text: &Messages,
+    PostedImport { mut query, rejection }: PostedImport,
+) -> Result<ImportPage> {
+    let max_bytes = services.znodes().import_limit(cx, name)?;
+    let (preview, problem) = match preview(services, cx, name, &mut query).await {
+        Ok(preview) => (preview, None),
+        Err(error) => (None, Some(describe(text, &problem::log(error, &cx.request_id)))),
+    };
+    Ok(ImportPage { ensemble: name.clone(), max_bytes, query, preview, problem, rejection })
+}
+
+fn describe(text: &Messages, error: &AppError) -> ImportProblem {
+    let description = (text.problem.describe)(error);
+    ImportProblem {
+        message: description.message,
+        advice: description.advice,
+        status: error.status(),
+        lacks_undo: matches!(
+            error,
+            AppError::ZnodeBlocked { blocker: ZnodeBlocker::NoUndo(_), .. }
+        ),
+    }
+}
+
+async fn preview(
+    services: &Services,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    query: &mut BringBackQuery,
+) -> Result<Option<ImportPreview>> {
+    if query.is_file() && query.upload.is_empty() {
+        return Ok(None);
+    }
+    let options = parse_options(query, PREVIEW_TIMEOUT)?;
+    let upload = open_upload(services, cx, name, query).await?;
+    let skipped = upload.skipped.clone();
+    let ImportDifferences { summary, rows, is_complete } =
+        services.znodes().compare_upload(cx, name, upload, options).await?;
     let policy = services.znodes().import_decision(cx, name).await?;
-    Ok(ImportPreview {
-        lines,
-        to,
-        acl,
-        replace,
-        created,
-        replaced,
-        same: unchanged,
-        conflicts,
-        counters_behind,
+    Ok(Some(ImportPreview {
+        created: summary.created,
+        replaced: summary.replaced,
+        same: summary.unchanged,
+        conflicts: summary.conflicts,
+        is_partial: summary.is_partial,
+        no_undo: summary.no_undo,
+        counters_behind: summary.counters_behind,
         skipped,
         rows,
         is_complete,
         reason_prompt: services.znodes().reason_prompt(cx, name, policy.as_ref()).await,
         policy,
+    }))
+}
+
+/// Returns the query's upload. Reads a backup into a new one if that holds something else or has
+/// expired, and notes it in the query.
+async fn open_upload(
+    services: &Services,
+    cx: &RequestContext,
+    name: &EnsembleName,
+    query: &mut BringBackQuery,
+) -> Result<Upload> {
+    if query.is_file() || query.read == query.source_key() {
+        match services.znodes().get_upload(cx, name, &query.upload).await {
+            Err(Error { kind: AppError::Invalid { .. }, .. }) => query.upload.clear(),
+            found => return found,
+        }
+    }
+    if query.is_file() {
+        let expired = ZnodeInputError::File(ImportFileError::Expired);
+        return Err(invalid((Field::Data, FieldError::Znode(expired))));
+    }
+    let upload = services.backups().upload_backed_up_subtree(cx, name, query).await?;
+    query.upload = upload.id.to_string();
+    query.read = query.source_key();
+    Ok(upload)
+}
+
+fn parse_options(query: &BringBackQuery, wait: Duration) -> Result<ImportOptions<'static>> {
+    let to = if query.is_file() { query.to.as_str() } else { query.to.trim() };
+    let to = (!to.is_empty()).then(|| ZnodePath::parse_input(to)).transpose();
+    Ok(ImportOptions {
+        to: to.map_err(|error| invalid_path(Field::To, error))?,
+        substitute: parse_substitute_acl(&query.acl)?,
+        replace: query.replace,
+        wait: Some(wait),
+        ..ImportOptions::default()
     })
 }
 
-async fn read_form(request: Request) -> Result<ImportForm> {
-    let mut form = ImportForm::default();
-    for (name, bytes) in multipart::fields(request).await? {
-        let text = || String::from_utf8_lossy(&bytes).into_owned();
-        match name.as_str() {
-            "file" | "lines" => read_file(&bytes, &mut form)
-                .map_err(|error| invalid_data(FieldError::Znode(error)))?,
-            "to" => form.to = text(),
-            "acl" => form.acl = text(),
-            "replace" => form.replace = true,
-            "on" => form.selected.extend(ZnodePath::parse_input(&text())),
-            "only" => form.only_selected = true,
-            "reason" => form.reason = Some(text()),
-            "start_at" => form.submit.start_at = text(),
-            "start_zone" => form.submit.start_zone = text(),
-            "emergency" => form.submit.emergency = text(),
-            _ => {}
-        }
+fn parse_selection(paths: &[String]) -> Result<Vec<ZnodePath>> {
+    if paths.is_empty() {
+        return Err(invalid((Field::Path, FieldError::Missing)));
     }
-    if form.lines.is_empty() { Err(invalid_data(FieldError::Missing)) } else { Ok(form) }
+    paths
+        .iter()
+        .map(|path| {
+            ZnodePath::parse_exported(path).map_err(|error| invalid_path(Field::Path, error))
+        })
+        .collect()
 }
 
-fn read_file(bytes: &[u8], form: &mut ImportForm) -> std::result::Result<(), ZnodeInputError> {
-    // The confirmation form sends the lines back with CRLF, so allow for growth.
-    let file = import_file::read(
-        bytes,
-        Limits { in_memory: MAX_IMPORT_FILE_BYTES, total: 2 * MAX_IMPORT_FILE_BYTES as u64 },
-    )?;
-    form.skipped = file.skipped.into_iter().take(MAX_LISTED_SKIPPED).collect();
-    for znode in file.znodes {
-        form.lines.extend([znode?.to_string().as_str(), "\n"]);
-        if form.lines.len() > MAX_IMPORT_FILE_BYTES {
-            return Err(ZnodeInputError::File(ImportFileError::TooLarge {
-                max: MAX_IMPORT_FILE_BYTES as u64,
-            }));
-        }
-    }
-    Ok(())
-}
-
-/// Parses the lines into records, and moves them below the target path if one is given.
-fn parse_records(form: &ImportForm) -> Result<Vec<Record>> {
-    let mut records = form
-        .lines
-        .lines()
-        .map(|line| menagerie_api::parse_record(line.parse().unwrap_or_default()))
-        .collect::<Result<Vec<_>>>()?;
-    substitute_hidden_digests(&mut records, &parse_substitute_acl(&form.acl)?)?;
-    if !form.to.is_empty() {
-        let to = ZnodePath::parse_input(&form.to).map_err(|error| {
-            invalid((Field::To, FieldError::Znode(ZnodeInputError::Path(error))))
-        })?;
-        let from = records.first().map_or_else(ZnodePath::root, |record| record.path.clone());
-        for record in &mut records {
-            let outside = || ImportFileError::Outside {
-                path: record.path.as_str().chars().take(100).collect(),
-            };
-            record.path = record
-                .path
-                .rebase(&from, &to)
-                .ok_or_else(|| invalid_data(FieldError::Znode(ZnodeInputError::File(outside()))))?;
-        }
-    }
-    Ok(records)
-}
-
-fn invalid_data(error: FieldError) -> Error {
-    invalid((Field::Data, error))
+fn invalid_path(field: Field, error: PathError) -> Error {
+    invalid((field, FieldError::Znode(ZnodeInputError::Path(error))))
 }

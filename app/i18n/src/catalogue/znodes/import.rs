@@ -40,14 +40,23 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     options: text!("Options", "选项"),
     file: text!("Exported file", "导出的文件"),
     file_hint: |max| {
+        let limit = match max {
+            Some(max) => message!("of at most {} unpacked", "解压后最多 {}", bytes(max)),
+            None => message!("of any size", "不限大小"),
+        };
         message!(
-            "An export or backup of Menagerie, ZooNavigator, zk-shell or zkui, at most {} \
-             unpacked. For more, or a folder, use menagerie znodes import.",
-            "Menagerie、ZooNavigator、zk-shell 或 zkui 的导出或备份，解压后最多 {}。\
-             更大的文件或文件夹请使用 menagerie znodes import。",
-            bytes(max)
+            "An export or backup of Menagerie (JSON lines) {limit}, or one of ZooNavigator, \
+             zk-shell or zkui of at most 2 MB. For a larger one of those, or a folder, use \
+             menagerie znodes import.",
+            "Menagerie 的导出或备份（JSON Lines），{limit}；或 ZooNavigator、zk-shell、zkui \
+             的导出，最多 2 MB。后者更大时，或导入文件夹时，请使用 menagerie znodes import。"
         )
     },
+    file_kept: text!(
+        "Your file is kept for a day. Choose one only to replace it.",
+        "你的文件会保留一天。仅在需要替换时才重新选择。"
+    ),
+    uploading: text!("Uploading the file", "正在上传文件"),
     destination: text!("Import to", "导入到"),
     destination_hint: text!(
         "Empty: the exported paths. Otherwise the first znode of the file gets this path.",
@@ -70,7 +79,16 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
             "以下路径由 ZooKeeper 自己保留，已略过：{paths}"
         )
     },
-    counts: |&ImportPreview { created, replaced, same: unchanged, .. }| {
+    counts: |&ImportPreview { created, replaced, same: unchanged, is_partial, .. }| {
+        if is_partial {
+            return message!(
+                "At least {} to create, {replaced} to replace, {unchanged} unchanged. The check \
+                 ran out of time, so it covers only the first znodes.",
+                "至少新建 {}，替换 {replaced} 个，{unchanged} 个相同。检查已超时，\
+                 仅涵盖前面的 znode。",
+                count!(created, ["znode", "znodes"], ["个"])
+            );
+        }
         message!(
             "{} to create, {replaced} to replace, {unchanged} unchanged.",
             "新建 {}，替换 {replaced} 个，{unchanged} 个相同。",
@@ -85,6 +103,7 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
         )
     },
     import: |n| message!("Import {}", "导入 {}", count::znodes(n)),
+    import_all: text!("Import all", "全部导入"),
 };
 
 pub fn file_error(error: &ImportFileError) -> String {
@@ -147,13 +166,13 @@ pub fn file_error(error: &ImportFileError) -> String {
             )
         }
         ImportFileError::TooManyValues => message!(
-            "Too many JSON values to hold at once. menagerie znodes import takes more, and JSON \
-             lines of any size.",
-            "JSON 值过多，无法一次载入。menagerie znodes import 可导入更多，JSON Lines 不限大小。"
+            "Too many JSON values to hold at once. menagerie znodes import takes more.",
+            "JSON 值过多，无法一次载入。menagerie znodes import 可导入更多。"
         ),
         ImportFileError::TooLarge { max } => message!(
-            "More than {}. menagerie znodes import takes JSON lines of any size.",
-            "超过 {}。menagerie znodes import 可导入任意大小的 JSON Lines。",
+            "More than {}. Split the file, or, if it isn't JSON lines, use menagerie znodes \
+             import.",
+            "超过 {}。请拆分文件；如果它不是 JSON Lines，也可使用 menagerie znodes import。",
             bytes(*max)
         ),
         ImportFileError::UnknownKey { key } => {

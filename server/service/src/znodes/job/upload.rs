@@ -55,7 +55,7 @@ pub struct Upload {
     pub znodes: u64,
     /// The first paths of the file that were left out.
     pub skipped: Vec<String>,
-    pub(in crate::znodes) first: ZnodePath,
+    pub first: ZnodePath,
     /// The deepest znode whose subtree has all of them.
     pub(in crate::znodes) top: ZnodePath,
     pub(in crate::znodes) origin: Origin,
