@@ -29,7 +29,6 @@ mod login;
 pub(crate) mod mirror;
 mod queue;
 mod reason;
-mod restore;
 mod search;
 mod size;
 mod substitute_acl;
@@ -81,7 +80,7 @@ pub use menagerie_zookeeper::znodes::Counter;
 pub use substitute_acl::{parse_substitute_acl, substitute_hidden_digests};
 
 pub(crate) use self::error::ZnodeAccessError;
-pub(super) use self::{restore::RestoreTarget, search::search_pattern};
+pub(super) use self::{job::restore::RestoreTarget, search::search_pattern};
 
 /// Beyond this depth, the znode's existence is checked before its ancestors are read, because each
 /// request carries a full path.

@@ -17,6 +17,7 @@ mod change;
 mod compare;
 mod plan;
 mod reader;
+pub(super) mod restore;
 mod run;
 mod selection;
 mod source;

@@ -30,14 +30,14 @@ use menagerie_zookeeper::{
 use secrecy::SecretString;
 use serde_json::json;
 
-use super::{
-    Record, ZnodeAccessError, ZnodeService,
-    change::{ChangeRecord, quota_writes},
-    join_limited, versions,
-};
 use crate::{
     boxed,
     sessions::{BACKUP_ROLES, Login, global_rights},
+    znodes::{
+        Record, ZnodeAccessError, ZnodeService,
+        change::{ChangeRecord, quota_writes},
+        join_limited, versions,
+    },
 };
 
 const RESTORE_USER: &str = "menagerie-restore";
