@@ -64,7 +64,7 @@ pub struct BackupMessages {
 }
 
 pub(crate) enum RestoreOutcome<'a> {
-    Running { compared: u64 },
+    Running,
     Identical,
     HasGaps,
     Different,
@@ -74,7 +74,7 @@ pub(crate) enum RestoreOutcome<'a> {
 impl<'a> RestoreOutcome<'a> {
     pub(crate) fn choose(restore: &'a Restore) -> Self {
         match &restore.state {
-            BackupState::Running => Self::Running { compared: restore.same + restore.different },
+            BackupState::Running => Self::Running,
             BackupState::Done if restore.is_identical() => Self::Identical,
             BackupState::Done if restore.different == 0 => Self::HasGaps,
             BackupState::Done => Self::Different,

@@ -10,7 +10,7 @@ pub mod stored;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::{EnsembleName, Timestamp, Uid, znodes::ZnodePath};
+use crate::{EnsembleName, OperationId, Timestamp, Uid, znodes::ZnodePath};
 
 /// The metadata of one backup.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -92,7 +92,7 @@ pub enum BackupState {
 }
 
 impl BackupState {
-    /// The reason of a backup, scan or restore whose replica has stopped.
+    /// The reason of a backup or scan whose replica has stopped.
     pub const INTERRUPTED: &str = "Menagerie stopped before it was finished";
 
     pub fn is_interrupted(&self) -> bool {
@@ -109,6 +109,10 @@ impl BackupState {
 pub struct Restore {
     /// The number of the audit event.
     pub number: i64,
+    /// `None` for restores by older releases.
+    pub operation: Option<OperationId>,
+    /// Whether its operation has paused itself, and waits for a user.
+    pub is_stalled: bool,
     /// The start time that identifies the backup.
     pub backup_at: Timestamp,
     /// The target ensemble.

@@ -40,11 +40,6 @@ pub fn DirectChangePreview(preview: DirectPreview) -> impl IntoView {
             let facts = vec![
                 (backups.source, format!("{source} · {}", backup_at.format_utc())),
                 (backups.target, preview.change.ensemble.to_string()),
-                (
-                    text.backup_znodes,
-                    preview.backup_znodes.map(|count| count.to_string()).unwrap_or_default(),
-                ),
-                (backups.substitute, preview.substitute_acl.join(", ")),
             ];
             (backups.restore_hint, fact_list(facts))
         }

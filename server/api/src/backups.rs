@@ -109,7 +109,8 @@ pub(super) async fn list_restores(
 
 /// Starts restoring a backup into an empty ensemble, which is then compared with the backup.
 ///
-/// Poll `listRestores` for the result. Repeat a failed restore to resume it.
+/// It runs as an operation of the target. Poll `listRestores` for the result. Repeat a failed or
+/// aborted restore to resume it.
 #[utoipa::path(
     post,
     path = "/ensembles/{cluster}/{namespace}/{name}/restores",

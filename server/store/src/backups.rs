@@ -24,9 +24,10 @@ pub use self::{
     mode::BackupModes,
     quotas::SavedQuota,
     rehearsal::{RehearsalOwner, RehearsalWrite, StoredRehearsal, StoredRehearsalSchedule},
+    restore::NewRestore,
 };
 
-/// The time without progress after which a backup or restore counts as interrupted. Longer than any
+/// The time without progress after which a backup or scan counts as interrupted. Longer than any
 /// single step waits.
 const HEARTBEAT_TIMEOUT_MS: i64 = 180_000;
 
@@ -197,21 +198,19 @@ impl Store {
         run_query("remove an old backup", query.execute(&self.pool)).await.map(drop)
     }
 
-    /// Marks backups, scans and restores as failed if their heartbeat has stopped.
+    /// Marks backups and scans as failed if their heartbeat has stopped.
     pub async fn sweep_backups(&self, now: Timestamp) -> Result<()> {
         let query = sqlx::query!(
             "with backups as (update backup set state = 'failed', why = $2
                where state = 'running' and alive_at < $1),
              exact as (update exact_backup set state = 'failed', error = $2
-               where state = 'running' and alive_at < $1),
-             scans as (update backup_scan set state = 'failed', error = $2
                where state = 'running' and alive_at < $1)
-             update restore set state = 'failed', why = $2
+             update backup_scan set state = 'failed', error = $2
              where state = 'running' and alive_at < $1",
             now.plus_ms(-HEARTBEAT_TIMEOUT_MS).to_datetime(),
             BackupState::INTERRUPTED,
         );
-        run_query("end interrupted backups and restores", query.execute(&self.pool)).await.map(drop)
+        run_query("end interrupted backups", query.execute(&self.pool)).await.map(drop)
     }
 }
 

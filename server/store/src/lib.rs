@@ -42,8 +42,8 @@ pub use alerts::subscription::{EventBatch, Subscription, SubscriptionLease};
 pub use alerts::{AlertChange, ResolvedAlerts};
 pub use audit::{AuditIntent, AuditList, AuditOutcome, ChainState, invalid_audit_field};
 pub use backups::{
-    BackupClaim, BackupGroup, BackupModes, LogChain, LogSegment, RehearsalOwner, RehearsalWrite,
-    SavedQuota, StoredRehearsal, StoredRehearsalSchedule,
+    BackupClaim, BackupGroup, BackupModes, LogChain, LogSegment, NewRestore, RehearsalOwner,
+    RehearsalWrite, SavedQuota, StoredRehearsal, StoredRehearsalSchedule,
 };
 pub use clusters::{ConnectionConflict, StoredConnection};
 pub use ensemble::status_link::LinkTarget;

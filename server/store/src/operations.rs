@@ -23,7 +23,7 @@ use menagerie_model::{
 pub use subject::SubjectWrite;
 pub(crate) use subject::{Written, refused};
 
-use super::{AuditedNotice, Error, Principal, StoredRequest};
+use super::{AuditedNotice, Error, NewRestore, Principal, StoredRequest};
 
 /// A checked plan that a user has confirmed.
 #[derive(Clone, Debug)]
@@ -48,6 +48,8 @@ pub struct BeginOptions {
     pub events: Vec<AuditedNotice>,
     /// The account whose permissions a data operation uses.
     pub requester: Option<Principal>,
+    /// Unlike the row of another subject, it needs the number of the audit row.
+    pub restore: Option<Box<NewRestore>>,
     /// The data operation that starts this one as one of its steps, and so isn't ended by it.
     pub parent: Option<OperationId>,
     pub subject: Option<SubjectWrite>,

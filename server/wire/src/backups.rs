@@ -126,6 +126,8 @@ impl From<NewRestore> for RestoreForm {
 #[schema(
     example = json!({
         "number": 812,
+        "operation": "0199c0de-0000-7000-8000-000000000001",
+        "stalled": false,
         "backupAt": "2026-12-22T02:00:04Z",
         "into": "alpha/orders/zk-new",
         "actor": "mei",
@@ -147,6 +149,13 @@ impl From<NewRestore> for RestoreForm {
 pub struct Restore {
     /// The restore's number in the audit log.
     pub number: i64,
+    /// The operation that shows its progress, and can be paused or aborted. Null for a restore by
+    /// an older release.
+    pub operation: Option<String>,
+    /// Whether the operation has paused itself. The restore stays `running` until a user continues
+    /// or aborts that.
+    #[serde(default)]
+    pub stalled: bool,
     #[schema(value_type = String, format = DateTime)]
     pub backup_at: Time,
     pub into: String,
@@ -188,6 +197,8 @@ impl From<backups::Restore> for Restore {
         let identical = restore.is_identical();
         let backups::Restore {
             number,
+            operation,
+            is_stalled,
             backup_at,
             into,
             actor,
@@ -206,6 +217,8 @@ impl From<backups::Restore> for Restore {
         let error = state.failure_reason().map(str::to_owned);
         Self {
             number,
+            operation: operation.map(|id| id.0),
+            stalled: is_stalled,
             backup_at,
             into,
             actor,

@@ -130,14 +130,7 @@ pub const BACKUPS: BackupMessages = BackupMessages {
 fn result(restore: &Restore) -> String {
     let znodes = |n: u64| count::znodes(n);
     match RestoreOutcome::choose(restore) {
-        RestoreOutcome::Running { compared } => {
-            message!(
-                "{} written, {} compared.",
-                "已写入 {}，已比较 {}。",
-                znodes(restore.written),
-                znodes(compared)
-            )
-        }
+        RestoreOutcome::Running => message!("The restore hasn't ended yet.", "恢复尚未结束。"),
         RestoreOutcome::Identical => {
             message!("Identical to the backup: {}.", "与备份一致：{}。", znodes(restore.same))
         }

@@ -18,5 +18,4 @@ pub struct DirectChangeMessages {
     /// Takes the formatted size.
     pub hidden: fn(&str) -> String,
     pub counters: fn(u64) -> String,
-    pub backup_znodes: &'static str,
 }

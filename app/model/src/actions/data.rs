@@ -5,6 +5,7 @@
 
 pub mod moves;
 pub mod rehearsals;
+pub mod restores;
 pub mod tenants;
 pub mod znodes;
 
@@ -14,6 +15,7 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 use self::{
     moves::{MoveIntent, MovePlanFact, MoveStep},
     rehearsals::{RehearsalFact, RehearsalIntent, RehearsalStep},
+    restores::{BackupFact, BackupIntent, BackupStep},
     tenants::{TenantFact, TenantIntent, TenantStep},
     znodes::{ZnodeFact, ZnodeIntent, ZnodeStep},
 };
@@ -58,6 +60,8 @@ pub enum DataAction {
     BeginMove,
     RehearseMove,
     CopyMove,
+    /// Restores a portable backup.
+    RestoreBackup,
 }
 
 impl DataAction {
@@ -76,6 +80,7 @@ impl DataAction {
             Self::Rehearse => (Verb::Admin, AuditAction::Rehearse),
             Self::BeginMove => (Verb::Admin, AuditAction::MoveEnsemble),
             Self::RehearseMove | Self::CopyMove => (Verb::Admin, AuditAction::ControlMove),
+            Self::RestoreBackup => (Verb::Admin, AuditAction::RestoreBackup),
         };
         Descriptor::new(self.into_str(), verb, audit_action)
     }
@@ -101,6 +106,7 @@ pub enum DataChange {
     Tenant(TenantIntent),
     Rehearsal(RehearsalIntent),
     Move(MoveIntent),
+    Restore(BackupIntent),
 }
 
 /// Subtrees that one operation at a time may write.
@@ -119,6 +125,7 @@ impl DataChange {
             Self::Tenant(intent) => intent.action(),
             Self::Rehearsal(_) => DataAction::Rehearse,
             Self::Move(intent) => intent.action,
+            Self::Restore(_) => DataAction::RestoreBackup,
         }
     }
 
@@ -129,6 +136,7 @@ impl DataChange {
             Self::Tenant(intent) => intent.is_permitted(rights, ensemble),
             Self::Rehearsal(_) => rights.may(Verb::Admin, ensemble),
             Self::Move(intent) => intent.is_permitted(rights, ensemble),
+            Self::Restore(intent) => intent.is_permitted(rights, ensemble),
         }
     }
 
@@ -140,6 +148,7 @@ impl DataChange {
             Self::Tenant(_) => true,
             Self::Rehearsal(intent) => rights.may(Verb::View, &intent.target),
             Self::Move(intent) => intent.is_permitted(rights, ensemble),
+            Self::Restore(intent) => intent.is_permitted(rights, ensemble),
         }
     }
 }
@@ -150,7 +159,10 @@ impl DataIntent {
         self.lock.subtrees.clear();
         match &mut self.change {
             DataChange::Znodes(intent) => intent.hide_paths(),
-            DataChange::Tenant(_) | DataChange::Rehearsal(_) | DataChange::Move(_) => {}
+            DataChange::Tenant(_)
+            | DataChange::Rehearsal(_)
+            | DataChange::Move(_)
+            | DataChange::Restore(_) => {}
         }
     }
 }
@@ -163,6 +175,7 @@ pub enum DataStep {
     Tenant(TenantStep),
     Rehearsal(RehearsalStep),
     Move(MoveStep),
+    Restore(BackupStep),
 }
 
 impl DataStep {
@@ -172,6 +185,7 @@ impl DataStep {
         match self {
             Self::Znodes(step) => matches!(step, ZnodeStep::Prepare),
             Self::Tenant(_) => true,
+            Self::Restore(step) => matches!(step, BackupStep::Check),
             Self::Rehearsal(_) | Self::Move(_) => false,
         }
     }
@@ -185,4 +199,5 @@ pub enum DataFact {
     Tenant(TenantFact),
     Rehearsal(RehearsalFact),
     Move(MovePlanFact),
+    Restore(BackupFact),
 }

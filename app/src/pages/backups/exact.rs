@@ -132,7 +132,7 @@ fn backup_row(page: &BackupsPage, backup: &ExactBackup) -> AnyView {
                 <p class="soft">{summary}</p>
                 {notes}
                 {delete}
-            </div> {actions} {progress_bar(&backup.state, None)}
+            </div> {actions} {progress_bar(&backup.state)}
         </li>
     })
 }

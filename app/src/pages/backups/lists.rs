@@ -63,7 +63,7 @@ fn backup_row(page: &BackupsPage, backup: &Backup) -> AnyView {
                 <p>{at.format_utc()}<span class="dim">" · "<Ago at now /></span></p>
                 <p class="soft">{summary}</p>
                 {retention_note}
-            </div> {actions} {progress_bar(&backup.state, None)}
+            </div> {actions} {progress_bar(&backup.state)}
         </li>
     }
     .into_any()
@@ -125,26 +125,28 @@ fn restore_row(page: &BackupsPage, restore: &Restore, address: Option<String>) -
                 {is_done.then(|| gap_notes(restore))}
                 {switch_hint}
                 {compare}
-            </div> {progress_bar(&restore.state, restored_percent(page, restore))}
+            </div> {operation_link(restore)}
         </li>
     }
     .into_any()
 }
 
-/// Returns how far a restore is. It writes each znode, and then compares each.
-fn restored_percent(page: &BackupsPage, restore: &Restore) -> Option<u64> {
-    let total = page.backups.iter().find(|backup| backup.at == restore.backup_at)?.znodes;
-    let compared = restore.same + restore.different;
-    // A continued restore writes only what is missing.
-    let written = if compared > 0 { total } else { restore.written };
-    ((written + compared) * 50).checked_div(total)
+fn operation_link(restore: &Restore) -> Option<AnyView> {
+    let text = &messages().rehearsal;
+    let href = routes::operation(restore.operation.as_ref()?).to_string();
+    let label = if restore.state == BackupState::Running { text.follow } else { text.details };
+    let link = view! {
+        <a class="btn s" href=href>
+            {label}
+        </a>
+    };
+    Some(link.into_any())
 }
 
-pub fn progress_bar(state: &BackupState, percent: Option<u64>) -> Option<AnyView> {
+pub fn progress_bar(state: &BackupState) -> Option<AnyView> {
     let label = (messages().backups.state)(state);
-    let value = percent.map(|percent| percent.to_string());
     (*state == BackupState::Running)
-        .then(|| view! { <progress max="100" value=value aria-label=label></progress> }.into_any())
+        .then(|| view! { <progress aria-label=label></progress> }.into_any())
 }
 
 fn gap_notes(restore: &Restore) -> AnyView {

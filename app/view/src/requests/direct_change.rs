@@ -22,24 +22,12 @@ pub struct DirectPreview {
     /// The number of znodes whose sequence counters are advanced if they are behind.
     pub counters: u64,
     pub no_undo: Option<NoUndo>,
-    /// The number of znodes in the backup of a restore.
-    pub backup_znodes: Option<u64>,
-    /// The entries that replace the backup's hidden digests, with their own digests masked.
-    pub substitute_acl: Vec<String>,
 }
 
 impl DirectPreview {
     /// Returns the preview of a change that has no further details.
     pub const fn new(change: DirectChange) -> Self {
-        Self {
-            change,
-            writes: Vec::new(),
-            omitted: 0,
-            counters: 0,
-            no_undo: None,
-            backup_znodes: None,
-            substitute_acl: Vec::new(),
-        }
+        Self { change, writes: Vec::new(), omitted: 0, counters: 0, no_undo: None }
     }
 }
 

@@ -26,13 +26,18 @@ pub(super) async fn restore(
     let endpoint = ensemble_path(ensemble, &["restores"])?;
     let mut reply: Reply<Restore> = match submit.post(client, output, &endpoint, request).await? {
         Some(started) => started,
-        // A request is done once its restore has begun.
+        // A request has started the restore.
         None => {
             find_restore(client, &endpoint, |restore| restore.into == request.into.trim()).await?
         }
     };
     while reply.body.state == JobState::Running {
-        let Restore { written, same, different, .. } = &reply.body;
+        let Restore { written, same, different, operation, stalled, .. } = &reply.body;
+        if *stalled && let Some(operation) = operation {
+            return Err(Failure::Failed(format!(
+                "the restore has paused itself: continue or abort operation {operation}"
+            )));
+        }
         progress::set(format!(
             "Restoring: {written} znodes written, {} compared",
             same + different

@@ -4,7 +4,8 @@
 //! # Invariants
 //!
 //! - A restore brings back everything in the backup, including ACLs.
-//! - One restore runs on a target at a time, which a partial unique index ensures.
+//! - One restore runs on a target at a time, because its operation locks the whole tree.
+//! - The substitute ACL is in no stored plan, and is erased when the operation ends.
 
 mod passes;
 
@@ -18,24 +19,34 @@ use menagerie_core::{
 use menagerie_model::{
     EnsembleName, Timestamp, Verb,
     access::Scope,
+    actions::data::{
+        DataChange, DataFact, DataIntent, DataStep,
+        restores::{BackupFact, BackupIntent, BackupStep},
+    },
     audit::AuditAction,
-    backups::{Backup, BackupBlocker, BackupState, Restore, RestoreGaps},
+    backups::{Backup, BackupBlocker, Restore},
     error::AppError,
+    plan::Guard,
     requests::direct_change::Effect,
-    znodes::Acl,
+    self_service::policy::PolicyDecision,
+    znodes::{Acl, ZnodePath},
 };
 use menagerie_planner::restore::MAX_ZNODES_WHEN_EMPTY;
-use menagerie_store::{AuditIntent, AuditOutcome};
-use menagerie_view::{
-    backups::page::RestoreForm,
-    requests::{direct_change::DirectPreview, page::Submitted},
-};
+use menagerie_store::{BeginOptions, NewRestore};
+use menagerie_view::{backups::page::RestoreForm, requests::page::Submitted};
 use serde_json::{Value, json};
 use tokio::time::timeout;
 
-use super::{BackupService, blocked, state_after};
+use self::passes::Payload;
+use super::{BackupService, blocked};
 use crate::{
-    admission::direct::Handling, audit::audited::Change, boxed, input::validate_reason,
+    admission::{
+        direct::Handling,
+        operation::{DataPlan, PlannedOperation, Purpose},
+    },
+    audit::audited::Change,
+    boxed,
+    input::validate_reason,
     znodes::parse_substitute_acl,
 };
 
@@ -46,6 +57,7 @@ const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// A restore whose target is empty, or holds an unfinished restore of the same backup.
 pub(crate) struct CheckedRestore {
+    source: EnsembleName,
     backup: Backup,
     target: EnsembleName,
     /// The failed restores that this one resumes, newest first.
@@ -71,7 +83,7 @@ impl BackupService {
     }
 
     /// Starts a restore, or files a request if the target's policies ask for one. Repeating a
-    /// failed restore resumes it.
+    /// failed or aborted restore resumes it.
     #[boxed]
     pub async fn restore_backup(
         &self,
@@ -105,10 +117,14 @@ impl BackupService {
             details: audit_details(name, backup_at),
         };
         match self.admission.admit_change(cx, &change, decision.as_ref()).await? {
-            Handling::Run => self
-                .start_restore(cx, name, restore, substitute, reason)
-                .await
-                .map(Submitted::Started),
+            Handling::Run => {
+                let planned = self.plan_restore(restore, substitute, decision, Purpose::Start)?;
+                let id = self.admission.start_data_operation(cx, planned, reason).await?;
+                let started = self.store.find_restore(name, &id).await?;
+                started
+                    .map(Submitted::Started)
+                    .ok_or_else(|| Error::internal("could not find the restore that has started"))
+            }
             Handling::Request => {
                 let effect = Effect::Restore { source: name.clone(), backup_at };
                 self.admission
@@ -123,26 +139,6 @@ impl BackupService {
                     .await
             }
         }
-    }
-
-    /// Adds the substitute ACL to `preview`, and the backup's size if the caller can see its
-    /// ensemble.
-    pub(crate) async fn preview_restore(
-        &self,
-        cx: &RequestContext,
-        source: &EnsembleName,
-        backup_at: Timestamp,
-        substitute: Vec<Acl>,
-        mut preview: DirectPreview,
-    ) -> Result<DirectPreview> {
-        if cx.rights().may(Verb::View, source) {
-            let backups = self.visible_backups(cx, source).await?;
-            preview.backup_znodes =
-                backups.iter().find(|backup| backup.at == backup_at).map(|backup| backup.znodes);
-        }
-        preview.substitute_acl =
-            substitute.into_iter().map(|entry| entry.masked().to_string()).collect();
-        Ok(preview)
     }
 
     /// Checks that the backup of a request still exists, and that its target is still empty.
@@ -194,69 +190,47 @@ impl BackupService {
         if !is_empty && self.resumable_targets(&attempts).await?.is_empty() {
             return Err(blocked(BackupBlocker::NotEmpty));
         }
-        Ok(CheckedRestore { backup, target, attempts })
+        Ok(CheckedRestore { source: name.clone(), backup, target, attempts })
     }
 
-    /// Starts a restore that the policies have admitted. A freeze that begins later doesn't stop
-    /// it.
-    pub(crate) async fn start_restore(
+    /// Plans the operation of a restore. A freeze that begins after its start doesn't stop it.
+    pub(crate) fn plan_restore(
         &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
         checked: CheckedRestore,
         substitute: Vec<Acl>,
-        reason: &str,
-    ) -> Result<Restore> {
-        let CheckedRestore { backup, target, .. } = &checked;
-        let at = self.clock.now();
-        let details = audit_details(name, backup.at);
-        let intent = AuditIntent::new(cx, AuditAction::RestoreBackup, at)
-            .with_ensemble(target)
-            .with_reason(reason)
-            .with_change(None, Some(details));
-        let number = self.store.begin_audit(&intent).await?;
-        let initial = Restore {
-            number,
-            backup_at: backup.at,
-            into: target.clone(),
-            actor: cx.actor.clone(),
-            at,
-            state: BackupState::Running,
-            written: 0,
-            same: 0,
-            different: 0,
-            gaps: RestoreGaps { denied: backup.denied, ..RestoreGaps::default() },
-            has_ledgers: false,
-            target_uid: None,
-        };
-        if !self.store.begin_restore(name, &initial).await? {
-            let refusal = blocked(BackupBlocker::Running);
-            self.store
-                .complete_audit(number, &AuditOutcome::failed(at, refusal.kind.into_str()))
-                .await?;
-            return Err(refusal);
+        policy: Option<PolicyDecision>,
+        purpose: Purpose,
+    ) -> Result<PlannedOperation> {
+        let CheckedRestore { source, backup, target, attempts } = checked;
+        let backup_at = backup.at;
+        let mut facts = vec![
+            BackupFact::Source { source: source.clone(), backup_at },
+            BackupFact::Size { znodes: backup.znodes },
+            BackupFact::Target { is_continued: !attempts.is_empty() },
+        ];
+        if purpose == Purpose::Review && !substitute.is_empty() {
+            let entries = substitute.clone().into_iter().map(|entry| entry.masked().to_string());
+            facts.push(BackupFact::SubstituteAcl { entries: entries.collect() });
         }
-        let service = self.clone();
-        let actor = cx.clone();
-        let name = name.clone();
-        let reason = reason.to_owned();
-        let mut restore = initial.clone();
-        let task = async move {
-            let result =
-                passes::run(&service, &actor, &name, &reason, &substitute, &checked, &mut restore)
-                    .await;
-            service
-                .store
-                .save_restore(&Restore {
-                    state: state_after(&result),
-                    at: service.clock.now(),
-                    ..restore
-                })
-                .await?;
-            result
-        };
-        self.audit.spawn_and_record(cx, number, task, |(), now| AuditOutcome::done(now));
-        Ok(initial)
+        let change = DataChange::Restore(BackupIntent { source: source.clone(), backup_at });
+        let lock = self.admission.tree_lock(&target, vec![ZnodePath::root()]);
+        let uid = self.lookup.status_of(&target)?.uid.clone();
+        let steps =
+            [BackupStep::Check, BackupStep::Create, BackupStep::Compare, BackupStep::Finish];
+        let plan = self.admission.plan_data(DataPlan {
+            ensemble: target,
+            uid,
+            intent: DataIntent { change, lock },
+            steps: steps.map(DataStep::Restore).into(),
+            guards: facts.into_iter().map(|fact| Guard::passes(DataFact::Restore(fact))).collect(),
+            policy,
+        });
+        let attempts = attempts.iter().map(|attempt| attempt.number).collect();
+        let payload = self.admission.encode_payload(&Payload::new(substitute, attempts))?;
+        let details = audit_details(&source, backup_at);
+        let restore = NewRestore { source, backup_at, denied: backup.denied, payload };
+        let options = BeginOptions { restore: Some(Box::new(restore)), ..BeginOptions::default() };
+        Ok(PlannedOperation { plan, details, options })
     }
 
     /// Returns the targets of the restores that can resume. Such a restore failed, was the last to

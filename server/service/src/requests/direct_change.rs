@@ -10,6 +10,7 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleKind, EnsembleStatus, Health, Verb,
+    actions::data::{DataFact, restores::BackupFact},
     error::AppError,
     plan::GuardFact,
     requests::direct_change::ZnodeEffect,
@@ -45,6 +46,16 @@ impl RequestService {
             if !cx.rights().may(Verb::ZnodeRead, &change.ensemble) {
                 hide_client_names(&mut planned.plan);
             }
+            if let Effect::Restore { source, .. } = &change.effect
+                && !cx.rights().may(Verb::View, source)
+            {
+                planned.plan.guards.retain(|guard| {
+                    !matches!(
+                        guard.fact,
+                        GuardFact::Data(DataFact::Restore(BackupFact::Size { .. }))
+                    )
+                });
+            }
             return Ok(Preview::Plan(Box::new(planned.plan)));
         }
         let preview = DirectPreview::new(change.clone());
@@ -54,18 +65,8 @@ impl RequestService {
                     .preview_writes(cx, znodes, &self.admission.load_payload(id).await?, preview)
                     .await
             }
-            Effect::Restore { source, backup_at } => {
-                self.backups
-                    .preview_restore(
-                        cx,
-                        source,
-                        *backup_at,
-                        self.admission.load_payload(id).await?,
-                        preview,
-                    )
-                    .await
-            }
-            Effect::Move { .. }
+            Effect::Restore { .. }
+            | Effect::Move { .. }
             | Effect::Tenant(_)
             | Effect::RemoveVolumes { .. }
             | Effect::Hide { .. }
@@ -101,8 +102,14 @@ impl RequestService {
                 let reason = request.map(|stored| stored.request.reason).unwrap_or_default();
                 Ok(Some(self.moves.plan_beginning(cx, checked, &reason).0))
             }
+            Effect::Restore { source, backup_at } => {
+                let checked =
+                    self.backups.check_requested_restore(cx, source, *backup_at, name).await?;
+                let substitute = self.admission.load_payload(id).await?;
+                let decision = self.admission.restore_decision(name).await?;
+                self.backups.plan_restore(checked, substitute, decision, purpose).map(Some)
+            }
             Effect::Znodes(_)
-            | Effect::Restore { .. }
             | Effect::RemoveVolumes { .. }
             | Effect::Hide { .. }
             | Effect::UpdatePackage { .. } => Ok(None),
@@ -152,8 +159,6 @@ impl RequestService {
 
     /// Makes a requested change as its requester. The caller has checked the policies and marked
     /// the request as started.
-    ///
-    /// A restore may continue in the background.
     pub(super) async fn run_direct_change(
         &self,
         cx: &RequestContext,
@@ -169,21 +174,7 @@ impl RequestService {
                     .run_writes(cx, name, znodes, self.admission.take_payload(id).await?, reason)
                     .await
             }
-            Effect::Restore { source, backup_at } => {
-                let restore =
-                    self.backups.check_requested_restore(cx, source, *backup_at, name).await?;
-                self.backups
-                    .start_restore(
-                        cx,
-                        source,
-                        restore,
-                        self.admission.take_payload(id).await?,
-                        reason,
-                    )
-                    .await
-                    .map(drop)
-            }
-            Effect::Move { .. } | Effect::Tenant(_) => {
+            Effect::Restore { .. } | Effect::Move { .. } | Effect::Tenant(_) => {
                 Err(Error::internal("could not run an operation without its plan"))
             }
             Effect::RemoveVolumes { claims } => {

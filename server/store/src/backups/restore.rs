@@ -1,39 +1,72 @@
-//! Restores of backups and their progress.
+//! Restores of backups and their progress. A trigger ends each with its operation, and erases its
+//! payload.
 
 use menagerie_model::{
-    EnsembleName, Uid,
+    EnsembleName, OperationId, Timestamp, Uid,
     access::Scope,
     backups::{Restore, RestoreGaps},
     znodes::ZnodePath,
 };
+use sqlx::{PgConnection, types::Uuid};
 
 use super::parse_state;
-use crate::{Error, Result, Store, error::run_query, sanitize_text};
+use crate::{
+    Error, Leaseholder, NewOperation, Result, Store,
+    error::run_query,
+    operations::{is_held, parse_uuid},
+    sanitize_text,
+};
 
 /// The maximum number of restores listed per ensemble.
 const MAX_LISTED: i64 = 20;
 
-impl Store {
-    /// Records the start of a restore of the ensemble's backup. Returns `false` if another one is
-    /// running on its target.
-    pub async fn begin_restore(&self, name: &EnsembleName, restore: &Restore) -> Result<bool> {
+/// The row of a restore, which is written with its operation.
+#[derive(Clone)]
+pub struct NewRestore {
+    pub source: EnsembleName,
+    pub backup_at: Timestamp,
+    /// The subtrees that the backup lacks.
+    pub denied: u64,
+    /// What its steps need. It may hold digests.
+    pub payload: String,
+}
+
+impl std::fmt::Debug for NewRestore {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("NewRestore").field("source", &self.source).finish_non_exhaustive()
+    }
+}
+
+impl NewRestore {
+    /// `number` is that of the operation's audit row.
+    pub(crate) async fn insert(
+        &self,
+        tx: &mut PgConnection,
+        operation: Uuid,
+        new: &NewOperation,
+        number: i64,
+    ) -> sqlx::Result<()> {
         let query = sqlx::query!(
             "insert into restore (number, cluster, namespace, ensemble, backup_at, target, actor,
-               alive_at, state, denied)
-             values ($1, $2, $3, $4, $5, $6, $7, $8, 'running', $9) on conflict do nothing",
-            restore.number,
-            name.cluster,
-            name.namespace,
-            name.name,
-            restore.backup_at.to_datetime(),
-            restore.into.to_string(),
-            restore.actor,
-            restore.at.to_datetime(),
-            restore.gaps.denied.cast_signed(),
+               alive_at, state, denied, operation, payload)
+             values ($1, $2, $3, $4, $5, $6, $7, $8, 'running', $9, $10, $11)",
+            number,
+            self.source.cluster,
+            self.source.namespace,
+            self.source.name,
+            self.backup_at.to_datetime(),
+            new.ensemble.to_string(),
+            new.requested_by,
+            new.requested_at.to_datetime(),
+            self.denied.cast_signed(),
+            operation,
+            self.payload,
         );
-        Ok(run_query("begin a restore", query.execute(&self.pool)).await?.rows_affected() == 1)
+        query.execute(tx).await.map(drop)
     }
+}
 
+impl Store {
     /// Returns whether a restore from any source is running on the target.
     pub async fn is_restoring_into(&self, target: &EnsembleName) -> Result<bool> {
         let query = sqlx::query_scalar!(
@@ -44,32 +77,64 @@ impl Store {
         run_query("look for a running restore", query.fetch_one(&self.pool)).await
     }
 
-    /// Saves a restore's progress or result.
-    pub async fn save_restore(&self, restore: &Restore) -> Result<()> {
+    /// Saves a restore's progress. Returns `false` if the engine has lost the operation.
+    pub async fn save_restore(
+        &self,
+        lease: &Leaseholder,
+        restore: &Restore,
+        payload: &str,
+    ) -> Result<bool> {
         let gaps = &restore.gaps;
         let parents_behind: Vec<String> =
             gaps.parents_behind.iter().map(ToString::to_string).collect();
+        run_query("save the progress of a restore", async {
+            let mut tx = self.begin().await?;
+            if !is_held(&mut tx, lease).await? {
+                return Ok(false);
+            }
+            let query = sqlx::query!(
+                "update restore set alive_at = $2, payload = $3, written = $4, same = $5,
+                   different = $6, substituted = $7, has_counters = $8, counters_behind = $9,
+                   parents_behind = $10, has_ledgers = $11, target_uid = $12, step_error = null
+                 where number = $1",
+                restore.number,
+                restore.at.to_datetime(),
+                payload,
+                restore.written.cast_signed(),
+                restore.same.cast_signed(),
+                restore.different.cast_signed(),
+                gaps.substituted.cast_signed(),
+                gaps.has_counters,
+                gaps.counters_behind.cast_signed(),
+                &parents_behind,
+                restore.has_ledgers,
+                restore.target_uid.as_deref(),
+            );
+            query.execute(&mut *tx).await?;
+            tx.commit().await.map(|()| true)
+        })
+        .await
+    }
+
+    /// Saves the reason that the restore gets if its operation fails now.
+    pub async fn save_restore_error(&self, operation: &OperationId, error: &str) -> Result<()> {
         let query = sqlx::query!(
-            "update restore set alive_at = $2, state = $3, written = $4, same = $5, different = $6,
-               why = $7, substituted = $8,
-                 has_counters = $9, counters_behind = $10, parents_behind = $11, has_ledgers = $12,
-                   target_uid = $13
-             where number = $1",
-            restore.number,
-            restore.at.to_datetime(),
-            restore.state.into_str(),
-            restore.written.cast_signed(),
-            restore.same.cast_signed(),
-            restore.different.cast_signed(),
-            restore.state.failure_reason().map(|reason| sanitize_text(reason, 300)),
-            gaps.substituted.cast_signed(),
-            gaps.has_counters,
-            gaps.counters_behind.cast_signed(),
-            &parents_behind,
-            restore.has_ledgers,
-            restore.target_uid.as_deref(),
+            "update restore set step_error = $2 where operation = $1 and state = 'running'",
+            parse_uuid(operation),
+            sanitize_text(error, 300),
         );
-        run_query("save the progress of a restore", query.execute(&self.pool)).await.map(drop)
+        run_query("save the error of a restore", query.execute(&self.pool)).await.map(drop)
+    }
+
+    /// Returns `None` once the operation has ended.
+    pub async fn find_restore_payload(&self, operation: &OperationId) -> Result<Option<String>> {
+        let query = sqlx::query_scalar!(
+            "select payload from restore where operation = $1",
+            parse_uuid(operation)
+        );
+        Ok(run_query("read the data of a restore", query.fetch_optional(&self.pool))
+            .await?
+            .flatten())
     }
 
     /// Returns, for each target, the number of the last restore that started writing to it, from
@@ -85,17 +150,38 @@ impl Store {
 
     /// Returns the most recent restores of an ensemble's backups.
     pub async fn restores(&self, name: &EnsembleName) -> Result<Vec<Restore>> {
+        self.read_restores(name, None).await
+    }
+
+    /// Returns the restore of the ensemble's backup that an operation runs.
+    pub async fn find_restore(
+        &self,
+        name: &EnsembleName,
+        operation: &OperationId,
+    ) -> Result<Option<Restore>> {
+        let Some(operation) = parse_uuid(operation) else { return Ok(None) };
+        Ok(self.read_restores(name, Some(operation)).await?.pop())
+    }
+
+    async fn read_restores(
+        &self,
+        name: &EnsembleName,
+        operation: Option<Uuid>,
+    ) -> Result<Vec<Restore>> {
         let rows = sqlx::query!(
-            "select number, backup_at, target, actor, alive_at, state, written, same, different,
-               why,
-                 denied, substituted, has_counters, counters_behind, parents_behind, has_ledgers,
-                   target_uid
-             from restore where cluster = $1 and namespace = $2 and ensemble = $3
-             order by number desc limit $4",
+            r#"select number, backup_at, target, actor, alive_at, state, written, same, different,
+                 why, denied, substituted, has_counters, counters_behind, parents_behind,
+                 has_ledgers, target_uid, operation,
+                 exists (select from operation o where o.id = r.operation and o.state = 'paused'
+                           and o.trouble is not null) as "is_stalled!"
+               from restore r where cluster = $1 and namespace = $2 and ensemble = $3
+                 and ($5::uuid is null or r.operation = $5)
+               order by number desc limit $4"#,
             name.cluster,
             name.namespace,
             name.name,
             MAX_LISTED,
+            operation,
         );
         let rows =
             run_query("read the restores of an ensemble", rows.fetch_all(&self.pool)).await?;
@@ -128,6 +214,8 @@ impl Store {
             };
             Ok(Restore {
                 number: row.number,
+                operation: row.operation.map(|id| OperationId(id.to_string())),
+                is_stalled: row.is_stalled,
                 backup_at,
                 into,
                 actor: row.actor,

@@ -108,7 +108,10 @@ impl Store {
             supersede(&mut tx, other, id, new).await?;
         }
         requests::append_events(&mut tx, &events).await?;
-        append_intent(&mut tx, &intent).await?;
+        let number = append_intent(&mut tx, &intent).await?;
+        if let Some(restore) = &options.restore {
+            restore.insert(&mut tx, id, new, number).await?;
+        }
         tx.commit().await?;
         Ok(InsertOutcome::Inserted)
     }

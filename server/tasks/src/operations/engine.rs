@@ -53,13 +53,14 @@ impl menagerie_engine::services::Services for EngineServices {
             DataStep::Tenant(step) => self.0.tenants().run_step(work, *step).await,
             DataStep::Rehearsal(step) => self.0.rehearsals().run_step(work, *step).await,
             DataStep::Move(_) => self.0.moves().run_step(work).await,
+            DataStep::Restore(step) => self.0.backups().run_restore_step(work, *step).await,
         }
     }
 
     async fn clean_up_data_operation(&self, work: &Work) -> StepResult {
         match work.plan.intent.data().map(|data| &data.change) {
-            // What was written stays, and can be undone.
-            Some(DataChange::Znodes(_)) | None => Ok(()),
+            // What was written stays, and can be undone or continued.
+            Some(DataChange::Znodes(_) | DataChange::Restore(_)) | None => Ok(()),
             Some(DataChange::Tenant(intent)) => self.0.tenants().clean_up(work, intent).await,
             Some(DataChange::Rehearsal(_)) => self.0.rehearsals().clean_up(work).await,
             Some(DataChange::Move(_)) => self.0.moves().clean_up(work).await,

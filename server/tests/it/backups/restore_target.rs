@@ -74,6 +74,45 @@ async fn restore_brings_back_quotas_and_a_closed_root() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn aborted_restore_is_continued_and_each_has_one_audit_row() {
+    let (fixture, target) = tokio::join!(Fixture::start(|_| {}), Machines::start("3.9.7", 1));
+    let tree = ["zk.delete(zk.create('/app/n-', sequence=True, makepath=True))"];
+    kazoo(&fixture.machine.connect_string(), "/", &tree).await;
+    fixture.back_up(SOURCE).await;
+    let into = fixture.add("new", &target).await;
+    let shell = Shell::new(&fixture.server.url, &fixture.admin.secret);
+    let restore = ["znodes", "restore", SOURCE, &into, "--reason", "a test"];
+
+    // The abort arrives with the first write, which no client could time.
+    for sql in [
+        "create function abort_restore() returns trigger language plpgsql as $$ begin
+           update operation set wish = 'abort' where id = new.operation; return null; end $$",
+        "create trigger aborts after update on restore for each row
+           when (old.written = 0 and new.written > 0) execute function abort_restore()",
+    ] {
+        fixture.execute(sql).await;
+    }
+    let (code, output) = shell.run(&restore).await;
+    assert!(code == 1 && output.contains("it was aborted"), "{code} {output}");
+    fixture.execute("drop trigger aborts on restore").await;
+    let (code, output) = shell.run(&restore).await;
+    assert_eq!(code, 0, "{output}");
+
+    let next = ["result = zk.create('/app/n-', sequence=True)"];
+    assert_eq!(kazoo(&target.connect_string(), "/", &next).await, "/app/n-0000000001");
+    let rows = "select i.action || ' ' || coalesce(o.refusal, o.result) from audit_event i
+          join audit_event o on o.intent = i.number
+          left join restore r on r.number = i.number and r.operation = i.operation
+        where i.action = 'import_znodes' or (r.number is not null and r.payload is null)
+        order by i.number";
+    let rows = sqlx::query_scalar::<_, String>(rows).fetch_all(&fixture.database.pool).await;
+    assert_eq!(rows.unwrap(), ["restore_backup aborted", "restore_backup done"]);
+    let listed = fixture.admin.get(&format!("/ensembles/{SOURCE}/restores")).await.1;
+    let id = listed["items"][0]["operation"].as_str().unwrap();
+    assert_eq!(fixture.admin.get(&format!("/operations/{id}")).await.1["state"], "succeeded");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn hidden_quota_makes_a_backup_incomplete() {
     let fixture = Fixture::start(|_| {}).await;
     let hide = ["zk.create(root, acl=[make_digest_acl('app', 'sesame', all=True)])"];

@@ -114,29 +114,25 @@ pub struct DirectPreview {
     /// The reason why the writes couldn't be undone.
     #[schema(value_type = Option<String>)]
     pub no_undo: Option<NoUndo>,
-    /// The ensemble whose backup is restored.
+    /// Always null: the preview of a restore is a plan, which names its backup.
     pub backup_of: Option<String>,
-    /// The number of znodes in that backup.
+    /// Always null.
     pub backup_znodes: Option<u64>,
-    /// The entries that replace the backup's hidden digests.
+    /// Always empty.
     pub substitute_acl: Vec<String>,
 }
 
 impl From<view::DirectPreview> for DirectPreview {
     fn from(preview: view::DirectPreview) -> Self {
         Self {
-            backup_of: if let Effect::Restore { source, .. } = &preview.change.effect {
-                Some(source.to_string())
-            } else {
-                None
-            },
+            backup_of: None,
             objects: DirectChange::from(preview.change).objects,
             writes: preview.writes.into_iter().map(RequestedWrite::from).collect(),
             omitted: preview.omitted,
             counters: preview.counters,
             no_undo: preview.no_undo,
-            backup_znodes: preview.backup_znodes,
-            substitute_acl: preview.substitute_acl,
+            backup_znodes: None,
+            substitute_acl: Vec::new(),
         }
     }
 }
@@ -154,9 +150,6 @@ impl fmt::Display for DirectPreview {
         lines.extend(self.no_undo.iter().map(|reason| {
             format!("warning: this can't be undone: {}", reason.into_str().replace('_', " "))
         }));
-        lines.extend(self.backup_of.iter().map(|source| format!("backup of {source}")));
-        lines.extend(self.backup_znodes.map(|count| format!("znodes in the backup: {count}")));
-        lines.extend(self.substitute_acl.iter().map(|entry| format!("substitute ACL: {entry}")));
         let lines: Vec<String> = lines.iter().map(|line| escape_controls(line)).collect();
         f.write_str(&lines.join("\n"))
     }

@@ -2,6 +2,7 @@
 
 mod moves;
 mod rehearsals;
+mod restores;
 mod tenants;
 mod znodes;
 
@@ -27,6 +28,7 @@ pub const fn name(action: DataAction) -> &'static str {
         DataAction::BeginMove => text!("Begin a move", "开始迁移"),
         DataAction::RehearseMove => text!("Rehearse a move", "演练迁移"),
         DataAction::CopyMove => text!("Copy for a move", "迁移复制"),
+        DataAction::RestoreBackup => text!("Restore backup", "恢复备份"),
     }
 }
 
@@ -46,6 +48,7 @@ pub const fn done(action: DataAction) -> &'static str {
         DataAction::Rehearse => text!("Restore proven", "恢复已验证"),
         DataAction::BeginMove | DataAction::RehearseMove => text!("Move rehearsed", "已演练迁移"),
         DataAction::CopyMove => text!("Copied and compared", "已复制并比对"),
+        DataAction::RestoreBackup => text!("Backup restored", "已恢复备份"),
     }
 }
 
@@ -56,7 +59,10 @@ pub fn title(change: &DataChange) -> String {
             Some(path) => message!("{action} in {NAME} at {path}", "{action} {NAME} 的 {path}"),
             None => message!("{action} in {NAME}", "{action} {NAME}"),
         },
-        DataChange::Tenant(_) | DataChange::Rehearsal(_) | DataChange::Move(_) => {
+        DataChange::Tenant(_)
+        | DataChange::Rehearsal(_)
+        | DataChange::Move(_)
+        | DataChange::Restore(_) => {
             message!("{action}: {NAME}", "{action}：{NAME}")
         }
     }
@@ -68,6 +74,7 @@ pub fn step(step: &DataStep) -> String {
         DataStep::Tenant(step) => tenants::step(*step).into(),
         DataStep::Rehearsal(step) => rehearsals::step(*step).into(),
         DataStep::Move(step) => moves::step(*step).into(),
+        DataStep::Restore(step) => restores::step(*step).into(),
     }
 }
 
@@ -77,6 +84,7 @@ pub fn step_note(step: &DataStep) -> String {
         DataStep::Tenant(step) => tenants::step_note(*step).into(),
         DataStep::Rehearsal(step) => rehearsals::step_note(*step).into(),
         DataStep::Move(step) => moves::step_note(*step).into(),
+        DataStep::Restore(step) => restores::step_note(*step).into(),
     }
 }
 
@@ -86,6 +94,7 @@ pub fn guard(fact: &DataFact) -> String {
         DataFact::Tenant(fact) => tenants::guard(fact),
         DataFact::Rehearsal(fact) => rehearsals::guard(fact),
         DataFact::Move(fact) => moves::guard(fact),
+        DataFact::Restore(fact) => restores::guard(fact),
     }
 }
 
@@ -93,7 +102,7 @@ pub fn guard_note(fact: &DataFact) -> Option<String> {
     match fact {
         DataFact::Znodes(fact) => znodes::guard_note(fact),
         DataFact::Tenant(fact) => tenants::guard_note(fact),
-        DataFact::Rehearsal(_) => None,
+        DataFact::Rehearsal(_) | DataFact::Restore(_) => None,
         DataFact::Move(fact) => moves::guard_note(fact),
     }
 }

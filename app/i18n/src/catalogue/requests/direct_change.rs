@@ -70,7 +70,6 @@ pub const DIRECT_CHANGE: DirectChangeMessages = DirectChangeMessages {
             count::znodes(parents)
         )
     },
-    backup_znodes: text!("Znodes in the backup", "备份中的 znode"),
 };
 
 fn znode_title(znodes: &ZnodeEffect) -> String {

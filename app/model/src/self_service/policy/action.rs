@@ -106,7 +106,8 @@ impl From<DataAction> for PolicyAction {
             DataAction::Rehearse
             | DataAction::BeginMove
             | DataAction::RehearseMove
-            | DataAction::CopyMove => Self::Restore,
+            | DataAction::CopyMove
+            | DataAction::RestoreBackup => Self::Restore,
         }
     }
 }

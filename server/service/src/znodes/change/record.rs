@@ -28,8 +28,8 @@ use crate::znodes::{ZnodeAccessError, ZnodeService, counters, versions};
 impl ZnodeService {
     /// Stores the audit record and the undo, applies the writes, and records the outcome.
     ///
-    /// Only for writes that the policies have admitted, such as the batches of a restore. All
-    /// others go through [`Self::submit_writes`].
+    /// Only for writes that the policies have admitted. All others go through
+    /// [`Self::submit_writes`].
     pub(in crate::znodes) async fn write_audited(
         &self,
         cx: &RequestContext,

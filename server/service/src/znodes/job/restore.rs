@@ -1,4 +1,5 @@
-//! Writes a backup into an ensemble, one batch at a time.
+//! Writes a backup into an ensemble, one batch at a time. The target is empty and the backup stays,
+//! so the records go from the comparer to the writer without a spool or an undo.
 //!
 //! A znode's ACL may prevent Menagerie from creating its children or reading it back. Such a znode
 //! is created with an extra entry for a login that only this restore has, and gets its original ACL
@@ -6,77 +7,75 @@
 
 use std::sync::Arc;
 
-use menagerie_core::{
-    context::RequestContext,
-    error::{Error, Result},
-};
+use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Verb,
     access::{Credential, CredentialId, Scheme, Scope},
-    audit::AuditAction,
     error::AppError,
-    znodes::{
-        Acl, ZnodePath,
-        change::{MAX_COUNTER_STEPS, ZnodeBlocker},
-        versions::{expected_version, replicas_beside},
-    },
+    znodes::{Acl, ZnodePath, change::ZnodeBlocker, versions::replicas_beside},
 };
 use menagerie_store::SavedQuota;
 use menagerie_zookeeper::{
     identity::Identity,
     session::Session,
-    znodes::{ReadError, ReadOutcome, Write, quota},
+    znodes::{Counter, MAX_TRANSACTION_BYTES, ReadError, ReadOutcome, Write, quota},
 };
 use secrecy::SecretString;
-use serde_json::json;
 
+use super::{
+    Totals,
+    change::{Batch, PlannedWrite},
+    compare::{Comparer, Existing},
+    source::Read,
+    writer::{Fate, Writer},
+};
 use crate::{
     boxed,
     sessions::{BACKUP_ROLES, Login, global_rights},
     znodes::{
         Record, ZnodeAccessError, ZnodeService,
-        change::{ChangeRecord, quota_writes},
+        change::{map_refusal, quota_writes},
         join_limited, versions,
     },
 };
 
 const RESTORE_USER: &str = "menagerie-restore";
-/// The maximum total number of steps by which a restore advances sequence counters.
-const MAX_RESTORE_STEPS: u32 = 10 * MAX_COUNTER_STEPS;
 
+/// The target of a restore during one step.
 pub struct RestoreTarget<'a> {
     service: &'a ZnodeService,
-    cx: &'a RequestContext,
     name: &'a EnsembleName,
-    reason: &'a str,
+    session: Session,
     /// The ZooKeeper identity of the stored credentials.
     identity: Arc<Identity>,
-    login: Option<Login>,
-    steps_left: u32,
-    may_have_written: bool,
+    comparer: Comparer,
+    /// The znodes that it has created.
+    pub created: u64,
+    /// Whether a znode was created, or a create request has an unknown outcome.
+    pub may_have_written: bool,
+}
+
+/// How records compare with their znodes.
+pub struct Compared {
+    pub same: u64,
+    /// The counters that are behind, with the steps that each lacks.
+    pub counters: Vec<(Counter, u32)>,
 }
 
 impl<'a> RestoreTarget<'a> {
     /// Connects with the credentials used for backups.
     #[boxed]
-    pub async fn open(
-        service: &'a ZnodeService,
-        cx: &'a RequestContext,
-        name: &'a EnsembleName,
-        reason: &'a str,
-    ) -> Result<Self> {
-        let mut target = Self {
+    pub async fn open(service: &'a ZnodeService, name: &'a EnsembleName) -> Result<Self> {
+        let session = connect(service, name, None).await?;
+        Ok(Self {
             service,
-            cx,
             name,
-            reason,
-            identity: Arc::default(),
-            login: None,
-            steps_left: MAX_RESTORE_STEPS,
+            identity: session.identity.clone(),
+            session,
+            comparer: Comparer::new(Existing::Keep),
+            created: 0,
             may_have_written: false,
-        };
-        target.identity = target.session().await?.identity;
-        Ok(target)
+        })
     }
 
     /// Returns whether the record's ACL is too restrictive to restore without the extra login.
@@ -94,7 +93,8 @@ impl<'a> RestoreTarget<'a> {
 
     /// Adds the restore's own login. A retried restore must use the same password to finish the
     /// first attempt's work.
-    pub fn log_in(&mut self, password: SecretString) {
+    #[boxed]
+    pub async fn log_in(&mut self, password: SecretString) -> Result<()> {
         let id = CredentialId(format!("restore-{}", uuid::Uuid::now_v7()));
         let credential = Credential {
             id,
@@ -103,14 +103,16 @@ impl<'a> RestoreTarget<'a> {
             user: RESTORE_USER.into(),
             verb: Verb::Admin,
         };
-        self.login = Some((credential, password));
+        self.session = connect(self.service, self.name, Some(&(credential, password))).await?;
+        Ok(())
     }
 
     /// Fails if the record exceeds the ensemble's `jute.maxbuffer`.
     #[boxed]
     pub async fn check_size(&self, record: Record) -> Result<()> {
+        let Record { path, data, acl, .. } = record;
         self.service
-            .check_sizes(self.name, &self.session().await?, &[to_create_write(record)])
+            .check_sizes(self.name, &self.session, &[Write::create(path, data, acl)])
             .await
             .map_err(|error| self.map_error(error))
     }
@@ -118,27 +120,26 @@ impl<'a> RestoreTarget<'a> {
     /// Fails if the servers don't know the entry's scheme.
     #[boxed]
     pub async fn check_scheme(&self, path: &ZnodePath, entry: &Acl) -> Result<()> {
-        if self.session().await?.accepts_acl(entry).await.map_err(|error| self.map_error(error))? {
+        if self.session.accepts_acl(entry).await.map_err(|error| self.map_error(error))? {
             return Ok(());
         }
-        Err(Error::internal(format!(
-            "the ensemble rejects `{}` ACLs, which {path} has: set an authProvider for them first",
-            entry.scheme
-        )))
+        let kind = AppError::ZnodeBlocked { path: path.clone(), blocker: ZnodeBlocker::BadAcl };
+        Err(Error::new(
+            kind,
+            format!(
+                "the ensemble rejects `{}` ACLs, which {path} has: set an authProvider for them first",
+                entry.scheme
+            ),
+        ))
     }
 
-    /// Creates the znodes that are missing, and returns how many.
+    /// Creates the znodes that are missing.
     #[boxed]
-    pub async fn create(&mut self, records: Vec<Record>, has_counters: bool) -> Result<u64> {
-        let session = self.session().await?;
-        let is_missing = self
-            .check_each(&session, &records, |_, response| matches!(response, ReadOutcome::NotFound))
-            .await?;
-        let mut writes = Vec::new();
-        for (mut record, _) in
-            records.into_iter().zip(is_missing).filter(|(_, is_missing)| *is_missing)
-        {
-            if self.needs_login(&record, has_counters) {
+    pub async fn create(&mut self, mut records: Vec<Record>, has_counters: bool) -> Result<()> {
+        // The root exists in every ensemble.
+        records.retain(|record| record.path.depth() > 0);
+        for record in &mut records {
+            if self.needs_login(record, has_counters) {
                 // The server replaces `auth` by the IDs of the session, whichever digest algorithm
                 // it uses.
                 record.acl.push(Acl {
@@ -151,162 +152,145 @@ impl<'a> RestoreTarget<'a> {
                     admin: true,
                 });
             }
-            writes.push(to_create_write(record));
         }
-        let created = writes.len() as u64;
-        let result = self.write(session, writes, "created").await;
-        self.may_have_written |= match &result {
-            Ok(()) => created > 0,
-            Err(error) => !is_refusal(error),
-        };
-        result.map(|()| created)
+        let limit = self.service.learn_limit(self.name, &self.session, MAX_TRANSACTION_BYTES).await;
+        limit.map_err(|error| self.map_error(error))?;
+        let is_missing = |outcome: &ReadOutcome| matches!(outcome, ReadOutcome::NotFound);
+        let compared = self.compare_readable(records, is_missing).await;
+        let (batch, _) = compared.map_err(|error| self.map_error(error))?;
+        let mut writes: Vec<PlannedWrite> =
+            batch.changes.into_iter().map(|change| change.planned).collect();
+        // Versions are raised once all znodes exist.
+        writes.retain(|planned| matches!(planned.write, Write::Create { .. }));
+        let mut writer = Writer::new(&self.session, writes, false, None);
+        let applied = writer.apply().await;
+        let created = writer.fates.iter().filter(|fate| **fate == Fate::Applied).count() as u64;
+        self.created += created;
+        self.may_have_written |= created > 0 || applied.is_err();
+        applied.map_err(|error| self.map_error(error))?.map_or(Ok(()), Err)
     }
 
-    /// Returns whether a znode was created, or a create request has an unknown outcome.
-    pub const fn may_have_written(&self) -> bool {
-        self.may_have_written
-    }
-
-    /// Advances a record's counter if it is behind. Returns whether it has caught up.
+    /// Compares the data and the counters. A znode that can't be read isn't the same.
     #[boxed]
-    pub async fn advance_counter(&mut self, record: &Record) -> Result<bool> {
-        let Some(counter) = record.counter() else { return Ok(true) };
-        // Limit the steps per parent, so that progress is reported often.
-        let granted = self.steps_left.min(MAX_COUNTER_STEPS);
-        let mut left = granted;
-        let behind = self
-            .service
-            .advance_counters(self.name, &self.session().await?, &[counter], &mut left)
-            .await;
-        self.steps_left -= granted - left;
-        Ok(behind.is_empty())
+    pub async fn compare(&mut self, records: Vec<Record>) -> Result<Compared> {
+        let is_readable = |outcome: &ReadOutcome| !matches!(outcome, ReadOutcome::Denied);
+        let compared = self.compare_readable(records, is_readable).await;
+        let (batch, same) = compared.map_err(|error| self.map_error(error))?;
+        let missing = self.session.missing_steps(&batch.counters).await;
+        let steps = missing.map_err(|error| self.map_error(error))?;
+        Ok(Compared { same, counters: batch.counters.into_iter().zip(steps).collect() })
     }
 
-    /// Raises the record's own version, or that of its ClickHouse table if it is a replica's. Older
-    /// backups have only the latter.
-    #[boxed]
-    pub async fn raise_version(&self, record: &Record) -> Result<()> {
-        let own = record.version.map(|version| (record.path.clone(), version));
-        let Some((path, version @ 1..)) =
-            own.or_else(|| expected_version(&record.path, record.data.as_deref()))
-        else {
-            return Ok(());
-        };
-        versions::raise(&self.session().await?, &path, version).await
+    /// Compares all records. If an ACL denies that, as a final one of an earlier attempt may, it
+    /// compares only those for whose znodes `keeps` holds.
+    async fn compare_readable(
+        &mut self,
+        records: Vec<Record>,
+        keeps: fn(&ReadOutcome) -> bool,
+    ) -> Read<(Batch, u64)> {
+        match self.compare_all(records.clone()).await {
+            Err(ZnodeAccessError::Denied(_) | ZnodeAccessError::Read(ReadError::NoAuth)) => {}
+            other => return other,
+        }
+        // It counts on writes that were dropped with the error.
+        self.comparer = Comparer::new(Existing::Keep);
+        let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
+        let are_kept = self.session.read_each(&paths, |_, outcome| Ok(keeps(&outcome))).await?;
+        let kept: Vec<Record> = records
+            .into_iter()
+            .zip(are_kept)
+            .filter_map(|(record, is_kept)| is_kept.then_some(record))
+            .collect();
+        self.compare_all(kept).await
     }
 
-    /// Returns how many znodes have the same data as their records.
+    /// Returns what the znodes lack, and how many have the data of their records.
+    async fn compare_all(&mut self, records: Vec<Record>) -> Read<(Batch, u64)> {
+        let (mut all, mut totals) = (Batch::default(), Totals::default());
+        self.comparer.add(records);
+        while !self.comparer.needs_records() {
+            let batch = self.comparer.next(&self.session, &mut totals).await?;
+            all.changes.extend(batch.changes);
+            all.counters.extend(batch.counters);
+        }
+        Ok((all, totals.same))
+    }
+
+    /// Returns whether the counter has caught up.
     #[boxed]
-    pub async fn count_matching(&self, records: &[Record]) -> Result<u64> {
-        let is_same = |record: &Record, response| {
-            matches!(
-                response,
-                ReadOutcome::Data(data, _) if record.has_data(data.as_deref())
-            )
-        };
-        let same = self.check_each(&self.session().await?, records, is_same).await?;
-        Ok(same.into_iter().filter(|is_same| *is_same).count() as u64)
+    pub async fn advance_counter(&self, counter: &Counter, steps: u32) -> Result<bool> {
+        let advanced = self.service.advance(self.name, &self.session, counter, steps).await;
+        advanced.map_err(|error| self.map_error(error))
+    }
+
+    #[boxed]
+    pub async fn raise_version(&self, path: &ZnodePath, version: i32) -> Result<()> {
+        let raised = versions::raise(&self.session, path, version).await;
+        if raised.is_err() {
+            // Without a connection, the step runs again.
+            self.sync().await?;
+        }
+        raised
+    }
+
+    /// Waits until the session's server has every write, also those of an interrupted step.
+    #[boxed]
+    pub async fn sync(&self) -> Result<()> {
+        self.session.sync().await.map_err(|error| self.map_error(error))?;
+        Ok(())
     }
 
     /// Sets the original ACL on the znodes that still admit the restore's login.
     #[boxed]
     pub async fn set_final_acls(&self, mut records: Vec<Record>, has_counters: bool) -> Result<()> {
         records.retain(|record| self.needs_login(record, has_counters));
-        let session = self.session().await?;
         let requests: Vec<_> =
-            records.iter().map(|record| admits_login(&session, &record.path)).collect();
+            records.iter().map(|record| admits_login(&self.session, &record.path)).collect();
         let is_open = join_limited(requests).await.map_err(|error| self.map_error(error))?;
         let open = records.into_iter().zip(is_open).filter(|(_, is_open)| *is_open);
-        let writes = open
-            .map(|(Record { path, acl, .. }, _)| Write::Acl {
-                path,
-                acl: acl.into(),
-                version: 0,
-                czxid: None,
-            })
-            .collect();
-        self.write(session, writes, "acls").await
+        let writes = open.map(|(record, _)| to_acl_write(record.path, record.acl, 0)).collect();
+        self.write(writes).await
     }
 
     /// Sets a quota, unless its znode is missing.
     #[boxed]
     pub async fn set_quota(&self, saved: &SavedQuota) -> Result<()> {
-        let session = self.session().await?;
-        match session.stat(&saved.path).await {
+        match self.session.stat(&saved.path).await {
             Err(ReadError::NoNode) => return Ok(()),
             Ok(_) | Err(ReadError::NoAuth) => {}
             Err(error) => return Err(self.map_error(error)),
         }
         let limits = quota::parse(saved.limits.as_bytes());
-        let writes = quota_writes(&session, &saved.path, &limits, None)
+        let writes = quota_writes(&self.session, &saved.path, &limits, None)
             .await
             .map_err(|error| self.map_error(error))?;
-        self.write(session, writes, "quota").await
+        let Err(error) = self.session.write(&writes, &mut Vec::new()).await else { return Ok(()) };
+        if error.is_refusal() {
+            Err(map_refusal(&self.session, &writes, error).await)
+        } else {
+            Err(self.map_error(ReadError::NoResponse(Some(error.cause))))
+        }
     }
 
     /// Gives the root this ACL, unless it has been restricted already: a restore must not open it.
-    /// Returns whether it was changed.
+    /// Returns whether it has the ACL now.
     #[boxed]
     pub async fn restrict_root(&self, acl: Vec<Acl>) -> Result<bool> {
-        let session = self.session().await?;
         let path = ZnodePath::root();
-        let (current, stat) =
-            session.acl_and_stat(&path).await.map_err(|error| self.map_error(error))?;
-        if is_open_to_anyone(&acl) || !is_open_to_anyone(&current) {
-            return Ok(false);
-        }
-        self.write(
-            session,
-            vec![Write::Acl { path, acl: acl.into(), version: stat.aversion, czxid: None }],
-            "acls",
-        )
-        .await
-        .map(|()| true)
-    }
-
-    async fn check_each(
-        &self,
-        session: &Session,
-        records: &[Record],
-        predicate: fn(&Record, ReadOutcome) -> bool,
-    ) -> Result<Vec<bool>> {
-        let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
-        session
-            .read_each(&paths, |index, response| Ok(predicate(&records[index], response)))
-            .await
-            .map_err(|error| self.map_error(error))
-    }
-
-    async fn write(&self, session: Session, writes: Vec<Write>, count_key: &str) -> Result<()> {
-        let Some(path) = writes.first().map(|write| write.path().clone()) else { return Ok(()) };
-        let details = json!({ "znode": path, count_key: writes.len() });
-        let audit = ChangeRecord {
-            action: AuditAction::ImportZnodes,
-            reason: self.reason,
-            path,
-            details,
-            undoes: None,
-            counters: Vec::new(),
-            needs_undo: false,
-            clears: None,
+        let (current, stat) = match self.session.acl_and_stat(&path).await {
+            // An interrupted step may have locked itself out.
+            Err(ReadError::NoAuth) => return Ok(false),
+            read => read.map_err(|error| self.map_error(error))?,
         };
-        self.service.write_audited(self.cx, self.name, session, writes, audit).await.map(drop)
+        if is_open_to_anyone(&acl) || !is_open_to_anyone(&current) {
+            return Ok(current == acl);
+        }
+        self.write(vec![to_acl_write(path, acl, stat.aversion)]).await.map(|()| true)
     }
 
-    /// Returns the session, checking the admin permission on every call.
-    async fn session(&self) -> Result<Session> {
-        self.cx.authorize(Verb::Admin, self.name)?;
-        self.service.lookup.status_of(self.name)?;
-        self.service
-            .sessions
-            .session_with_login(
-                &global_rights(BACKUP_ROLES),
-                self.name,
-                &ZnodePath::root(),
-                self.login.as_ref(),
-            )
-            .await
-            .map_err(|error| self.map_error(error))
+    async fn write(&self, writes: Vec<PlannedWrite>) -> Result<()> {
+        let mut writer = Writer::new(&self.session, writes, false, None);
+        writer.apply().await.map_err(|error| self.map_error(error))?.map_or(Ok(()), Err)
     }
 
     fn map_error(&self, error: impl Into<ZnodeAccessError>) -> Error {
@@ -314,26 +298,26 @@ impl<'a> RestoreTarget<'a> {
     }
 }
 
-/// Returns whether a write that failed with this error is known to have changed nothing.
-const fn is_refusal(error: &Error) -> bool {
-    match error.kind {
-        AppError::ZnodeBlocked { blocker, .. } => {
-            !matches!(blocker, ZnodeBlocker::Partial { .. } | ZnodeBlocker::Unknown)
-        }
-        AppError::ZnodeDenied { .. }
-        | AppError::NoZnode { .. }
-        | AppError::Invalid { .. }
-        | AppError::EnsembleUnreachable { .. } => true,
-        _ => false,
-    }
+async fn connect(
+    service: &ZnodeService,
+    name: &EnsembleName,
+    login: Option<&Login>,
+) -> Result<Session> {
+    let root = ZnodePath::root();
+    service
+        .sessions
+        .session_with_login(&global_rights(BACKUP_ROLES), name, &root, login)
+        .await
+        .map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))
 }
 
 fn is_open_to_anyone(acl: &[Acl]) -> bool {
     acl.iter().any(|entry| entry.to_string() == "world:anyone:cdrwa")
 }
 
-fn to_create_write(Record { path, data, acl, .. }: Record) -> Write {
-    Write::create(path, data, acl)
+fn to_acl_write(path: ZnodePath, acl: Vec<Acl>, version: i32) -> PlannedWrite {
+    let write = Write::Acl { path, acl: acl.into(), version, czxid: None };
+    PlannedWrite { write, condition: None }
 }
 
 async fn admits_login(session: &Session, path: &ZnodePath) -> Result<bool, ReadError> {
