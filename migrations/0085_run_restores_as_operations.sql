@@ -30,3 +30,7 @@ $$;
 create trigger operation_ends_restore after update of ended_at on operation
     for each row when (new.action = 'restore_backup' and old.ended_at is null and new.ended_at is not null)
     execute function end_restore();
+
+-- Whether the sweep has made sure that the change has an outcome in the audit, so that it looks at each change once.
+alter table znode_change add column is_swept boolean not null default false;
+create index znode_change_unswept on znode_change (at) where not is_swept;

@@ -8,6 +8,7 @@
 
 mod chain;
 mod filter;
+mod interrupted;
 mod last_reason;
 mod ledger;
 mod list;

@@ -1,5 +1,6 @@
 //! Deletes expired rows from Postgres: sessions, failed sign-in counts that no longer throttle, old
-//! OpenSaola actions, long-deleted ensembles, and the uploads and undo data of znodes.
+//! OpenSaola actions, long-deleted ensembles, and the uploads and undo data of znodes. It also
+//! ends interrupted changes in the audit.
 
 use std::time::Duration;
 
@@ -19,6 +20,9 @@ pub(crate) async fn run(services: Services, stop: CancellationToken) {
             () = sleep(INTERVAL) => {}
         }
         if let Err(error) = services.accounts.sweep().await {
+            debug!("{}", error.chain());
+        }
+        if let Err(error) = services.audit().end_interrupted_changes().await {
             debug!("{}", error.chain());
         }
         if let Some(Err(error)) = stop.run_until_cancelled(services.znodes().sweep_spools()).await {

@@ -5,8 +5,9 @@ use menagerie_model::{
     EnsembleName, Timestamp,
     access::Scope,
     audit::{AuditAction, AuditQuery, AuditResult},
+    znodes::ZnodePath,
 };
-use menagerie_store::{AuditIntent, AuditOutcome, ChainState, Store};
+use menagerie_store::{AuditIntent, AuditOutcome, ChainState, Incarnation, Store};
 use server::admin::verify_audit;
 use sqlx::{Connection, Executor, PgConnection};
 
@@ -396,4 +397,40 @@ async fn rare_events_are_all_found_and_counted() {
         .await
         .unwrap();
     assert_eq!((oldest.matched, oldest.events[0].number, oldest.next_before), (1, 1, None));
+}
+
+#[tokio::test]
+async fn sweep_ends_abandoned_changes_and_leaves_their_undo_as_it_was() {
+    let db = TestDatabase::new().await;
+    let (name, path) = (EnsembleName::new("alpha", "orders", "zk"), ZnodePath::root());
+    let current = Incarnation { uid: "uid".into(), since: at(0) };
+    let mut numbers = Vec::new();
+    for seconds in [0, 0, 0, 20] {
+        let intent =
+            AuditIntent { action: AuditAction::DeleteZnode, ..sign_in_intent("mei", seconds) };
+        let begun = db.store.begin_znode_change(&intent, &name, &current.uid, &path, Some("[]"));
+        numbers.push(begun.await.unwrap());
+    }
+    let [abandoned, undone, done, recent] = numbers[..] else { unreachable!() };
+    db.store.complete_audit(done, &AuditOutcome::done(at(1))).await.unwrap();
+    db.store.mark_znode_change_undone(undone, recent).await.unwrap();
+    // The upgrade has ended this restore.
+    let restore = db.store.begin_audit(&sign_in_intent("mei", 20)).await.unwrap();
+    let insert = "insert into restore
+          (number, cluster, namespace, ensemble, backup_at, target, actor, alive_at, state, why)
+        values ($1, 'a', 'b', 'c', now(), 'a/b/d', 'mei', now(), 'failed', 'upgraded')";
+    sqlx::query(insert).bind(restore).execute(&db.pool).await.unwrap();
+
+    db.store.end_interrupted_changes(at(10), at(30)).await.unwrap();
+
+    let ended = "select intent from audit_event where refusal = 'interrupted' order by intent";
+    let ended: Vec<i64> = sqlx::query_scalar(ended).fetch_all(&db.pool).await.unwrap();
+    assert_eq!(ended, [abandoned, undone, restore]);
+    for (number, is_undoable) in [(abandoned, true), (undone, false)] {
+        let undo = db.store.find_undo(&name, &current, number).await.unwrap().unwrap();
+        assert_eq!(undo.is_uncertain_delete, is_undoable);
+    }
+    let listed = db.store.znode_changes(&name, &current, &path, 10).await.unwrap();
+    let undoable: Vec<bool> = listed.iter().map(|change| change.undoable).collect();
+    assert_eq!(undoable, [true, true, false, true]);
 }

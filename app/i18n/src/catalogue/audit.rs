@@ -279,6 +279,10 @@ fn refusal_text(kind: &str) -> String {
         ),
         "platform_refused" => text!("OpenSaola reported an error.", "OpenSaola 没有执行。"),
         "no_package" => text!("The package was not there.", "软件包不存在。"),
+        "interrupted" => text!(
+            "Menagerie stopped before it recorded the outcome.",
+            "Menagerie 在记录结果之前已停止。"
+        ),
         "aborted" => text!("It was aborted.", "已被中止。"),
         "internal" => text!("Internal error.", "内部错误。"),
         other => other,

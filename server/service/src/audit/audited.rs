@@ -20,13 +20,16 @@ use tokio::{
 use tracing::{Instrument, error};
 
 use super::{AuditService, Visitor};
-use crate::input::validate_reason;
+use crate::{boxed, input::validate_reason};
 
 /// How long a caller waits for Postgres to take an outcome.
 const RECORD_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the outcome is offered to Postgres in the background.
 const RECORD_RETRY_PERIOD: Duration = Duration::from_secs(24 * 3600);
-/// The same after any other error, such as a lock or statement timeout.
+/// The age at which no replica offers a change's outcome any more. The extra hour is for the change
+/// itself, and for clocks that differ.
+const ABANDONED_AFTER_MS: i64 = (RECORD_RETRY_PERIOD.as_secs() as i64 + 3600) * 1000;
+/// Replaces [`RECORD_RETRY_PERIOD`] after any other error, such as a lock or statement timeout.
 const RECORD_ERROR_RETRY_PERIOD: Duration = Duration::from_secs(600);
 const RECORD_BACKOFF: ConstantBuilder =
     ConstantBuilder::new().with_delay(Duration::from_secs(2)).without_max_times();
@@ -53,6 +56,14 @@ impl Change<'_> {
 }
 
 impl AuditService {
+    /// Records that changes were interrupted, once their own outcome can't arrive any more. The
+    /// audit takes only one.
+    #[boxed]
+    pub async fn end_interrupted_changes(&self) -> Result<()> {
+        let now = self.clock.now();
+        Ok(self.store.end_interrupted_changes(now.plus_ms(-ABANDONED_AFTER_MS), now).await?)
+    }
+
     /// Returns the audit entry for something that Menagerie does by itself.
     pub(crate) fn internal_intent(&self, action: AuditAction) -> AuditIntent {
         let Visitor { origin, request_id } = Visitor::internal();

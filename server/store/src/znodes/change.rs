@@ -169,6 +169,7 @@ impl Store {
                from znode_change c
                  join audit_event i on i.number = c.number
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome'
+                   and o.refusal is distinct from 'interrupted'
                where c.number = $1 and c.cluster = $2 and c.namespace = $3 and c.ensemble = $4
                  and coalesce(c.ensemble_uid = $5, c.at >= $6)"#,
             number,
@@ -211,7 +212,7 @@ impl Store {
             r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!",
                  coalesce(o.result, 'started') as "result!",
                       c.undo is not null or c.undo_spool is not null as "has_undo!", c.undone_by, c.is_part, c.is_uncertain,
-                        o.number as "outcome?"
+                 case when o.refusal is distinct from 'interrupted' then o.number end as "outcome?"
                from znode_change c
                  join audit_event i on i.number = c.number
                  left join audit_event o on o.intent = c.number and o.kind = 'outcome'
@@ -270,7 +271,8 @@ impl Store {
 }
 
 /// Decides [`Undo::is_uncertain_delete`]. `outcome` and `undone_by` are the audit numbers of the
-/// change's outcome and of its undo.
+/// change's outcome and of its undo. The sweep's `interrupted` counts as no outcome, because it
+/// tells neither what was written nor when.
 fn is_uncertain_delete(
     action: &str,
     outcome: Option<i64>,
