@@ -40,6 +40,7 @@ pub fn body_limit(path: &str) -> usize {
 pub fn is_streamed(path: &str) -> bool {
     path.ends_with("/exact-backups/upload")
         || path.ends_with("/backups/upload")
+        || path.ends_with("/znodes/import")
         || is_znode_upload(path)
 }
 

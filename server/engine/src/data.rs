@@ -117,7 +117,7 @@ fn to_halt(run: &mut Run<'_>, error: StepError) -> Halt {
     let to_stall = |cause: AppError| Stall { since, cause: cause.into() };
     match error {
         StepError::Wait { delay, cause } => {
-            *stall = cause.map(to_stall);
+            *stall = cause.map(|cause| to_stall(*cause));
             Halt::Deferred(delay)
         }
         StepError::Unavailable(error)

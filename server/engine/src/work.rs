@@ -60,7 +60,7 @@ pub enum StepError {
     /// pauses once it has made no progress for as long as a step may take.
     Unavailable(Error),
     /// The step runs again after `delay`, however often. The operation's page shows the cause.
-    Wait { delay: Duration, cause: Option<AppError> },
+    Wait { delay: Duration, cause: Option<Box<AppError>> },
 }
 
 impl From<Error> for StepError {

@@ -87,7 +87,7 @@ where
         return Box::pin(reject_body(request)).await;
     }
     let is_read = request.method() == Method::GET;
-    let is_timed = is_read && !waits_for_operation(path);
+    let is_timed = is_read && !may_take_long(path);
     let (request, unread) = if !is_read && is_streamed(path) {
         let (request, unread) = share_body(request);
         (request, Some(unread))
@@ -110,9 +110,12 @@ where
     })
 }
 
-/// Returns whether a GET request takes as long as the operation that it asks about.
-fn waits_for_operation(path: &str) -> bool {
-    path.ends_with("/znode/result") || path.ends_with("/znode/import/result")
+/// Returns whether a GET request waits for an operation, or reads a backup within a limit of its
+/// own.
+fn may_take_long(path: &str) -> bool {
+    const ENDINGS: [&str; 4] =
+        ["/znode/result", "/znode/import/result", "/znodes/import", "/ui/get_znode_import"];
+    ENDINGS.iter().any(|ending| path.ends_with(ending))
 }
 
 /// Returns whether `Content-Length` exceeds the limit. A body without that header is limited while

@@ -80,7 +80,7 @@ impl RehearsalService {
     async fn advance(&self, work: &Work, gives_up: bool) -> StepResult<Rehearsal> {
         self.try_advance(work, gives_up).await.map_err(|error| {
             warn!(error = error.chain(), "could not continue a rehearsal, and will try again");
-            StepError::Wait { delay: RETRY_DELAY, cause: Some(error.kind) }
+            StepError::Wait { delay: RETRY_DELAY, cause: Some(Box::new(error.kind)) }
         })
     }
 
@@ -300,7 +300,7 @@ fn to_wait(rehearsal: Rehearsal) -> StepError {
         Some(Cause::OutsideWindow { until }) => AppError::OutsideWindow { until },
         _ => AppError::BackupBlocked { blocker: BackupBlocker::RehearsalWaits },
     };
-    StepError::Wait { delay: RETRY_DELAY, cause: Some(cause) }
+    StepError::Wait { delay: RETRY_DELAY, cause: Some(Box::new(cause)) }
 }
 
 /// Takes over what the rehearsal's newest operation tells.

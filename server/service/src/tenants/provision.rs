@@ -68,7 +68,7 @@ impl TenantService {
                 _ => AppError::TenantBlocked { blocker: TenantBlocker::StepFails { failure } },
             };
             let delay = if step == TenantStep::Save { BACKUP_RETRY_DELAY } else { RETRY_DELAY };
-            StepError::Wait { delay, cause: Some(cause) }
+            StepError::Wait { delay, cause: Some(Box::new(cause)) }
         })
     }
 
@@ -311,7 +311,7 @@ fn to_failure(step: TenantStep, error: &Error) -> TenantFailure {
 fn retry(error: impl Into<Error>) -> StepError {
     let error: Error = error.into();
     warn!(error = error.chain(), "could not record the change of a tenant, and will try again");
-    StepError::Wait { delay: RETRY_DELAY, cause: Some(error.kind) }
+    StepError::Wait { delay: RETRY_DELAY, cause: Some(Box::new(error.kind)) }
 }
 
 fn secret_error(error: WriteError) -> Error {
