@@ -9,7 +9,7 @@ use menagerie_core::observed::CommittedConfig;
 use menagerie_model::{
     IntoEnumIterator, Role, VariantArray, Verb,
     access::{AccountKind, Scheme},
-    actions::ActionKind,
+    actions::{ActionKind, data::DataAction},
     alerts::{Alert, Delivery, Mute, Threshold, notice::Notice, receiver::ReceiverSettings},
     audit::{AuditAction, AuditResult},
     backups::BackupState,
@@ -284,9 +284,9 @@ fn every_stored_field_has_a_sample() {
 fn stored_enum_lists_have_every_variant() {
     let missing = [
         missing_variants(AccountKind::VARIANTS),
-        missing_variants(&ActionKind::all().collect::<Vec<_>>()),
         missing_variants(AuditResult::VARIANTS),
         missing_variants(&BACKUP_STATES),
+        missing_variants(DataAction::VARIANTS),
         missing_variants(Metric::VARIANTS),
         missing_variants(OperationState::VARIANTS),
         missing_variants(ControlRequest::VARIANTS),
@@ -299,6 +299,16 @@ fn stored_enum_lists_have_every_variant() {
     // These two are only shown, and never stored.
     assert_eq!(missing_variants(&AuditAction::ALL), ["unreadable"]);
     assert_eq!(missing_variants(&ROLES), ["Planned"]);
+}
+
+/// Serde can't list the variants of `ActionKind`, which has an untagged one. Those of `Intent` all
+/// have samples.
+#[test]
+fn action_of_every_stored_plan_is_listed() {
+    for sample in samples().iter().filter(|sample| sample.origin.starts_with("operation-plan")) {
+        let action = serde_json::from_value::<Plan>(sample.value.clone()).unwrap().intent.action();
+        assert!(ActionKind::all().any(|listed| listed == action), "{}", sample.origin);
+    }
 }
 
 fn keys<T: VariantArray + Copy + Into<&'static str>>() -> Vec<&'static str> {
@@ -316,7 +326,7 @@ fn column_keys_match_released_values() {
     add("audit_event.result", &keys::<AuditResult>());
     add("backup.state", &BACKUP_STATES.map(|state| state.into_str()));
     add("change_request.state", &keys::<RequestState>());
-    add("operation.action", &keys::<ActionKind>());
+    add("operation.action", &ActionKind::all().map(ActionKind::into_str).collect::<Vec<_>>());
     add("operation.state", &keys::<OperationState>());
     add("operation.wish", &keys::<ControlRequest>());
     add("role_binding.role", &Role::ALL.map(<&str>::from));
