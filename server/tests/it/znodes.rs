@@ -2,6 +2,7 @@
 
 mod changes;
 mod command;
+mod operations;
 mod reads;
 mod sessions;
 mod sizes;

@@ -220,6 +220,11 @@ impl TestServer {
         started
     }
 
+    /// Shuts the server down, so that it leaves the operations to other replicas.
+    pub fn stop(&self) {
+        self.stop.cancel();
+    }
+
     /// Sends a GET request with the client's cookies.
     pub async fn get(&self, path: &str) -> Response {
         self.client.get(format!("{}{path}", self.url)).send().await.expect("a response")

@@ -94,6 +94,19 @@ impl Team {
         assert_eq!(ended["state"], state, "{ended}");
     }
 
+    /// Waits until the operation that a request starts has succeeded.
+    async fn expect_operation(&self, request: &str) {
+        let read = async || match self.requester.get(request).await.1["operation"].as_str() {
+            Some(id) => self.requester.get(&format!("/operations/{id}")).await.1,
+            None => Value::Null,
+        };
+        self.server
+            .wait_until("the operation has ended", async || !read().await["endedAt"].is_null())
+            .await;
+        let ended = read().await;
+        assert_eq!(ended["state"], "succeeded", "{ended}");
+    }
+
     async fn count(&self, query: &'static str) -> i64 {
         sqlx::query_scalar(query).fetch_one(&self.database.pool).await.unwrap()
     }
@@ -300,25 +313,27 @@ async fn approved_znode_change_is_applied_and_its_data_erased() {
         ];
         Shell::new(&team.server.url, &team.requester.secret).run(&arguments).await
     };
-    let (code, output) = import(1_001).await;
-    assert!(
-        code == 3 && output.contains("nothing was changed") && output.contains("Import parts"),
-        "{code} {output}"
-    );
-    let (code, output) = import(2).await;
-    assert_eq!(code, 8, "{output}");
-    let request = format!(
-        "/requests/{}",
-        team.requester.get("/requests?view=open").await.1["items"][0]["id"].as_str().unwrap()
-    );
-    team.approve(&request).await;
-    team.expect_end(&request, "done").await;
     let sequential = CreateMode::PersistentSequential.with_acls(Acls::anyone_all());
-    assert_eq!(
-        tree.client.create(&tree.path("1/n"), b"", &sequential).await.unwrap().1.into_i64(),
-        7,
-        "the counter was requested too"
-    );
+    for (znodes, is_operation) in [(2, false), (1_003, true)] {
+        let (code, output) = import(znodes).await;
+        assert_eq!(code, 8, "{output}");
+        let open = team.requester.get("/requests?view=open").await.1;
+        let request = format!("/requests/{}", open["items"][0]["id"].as_str().unwrap());
+        let last = (znodes - 1).to_string();
+        assert_eq!(tree.text(&last).await, None);
+        if is_operation {
+            let page = team.approver.get_text(&request).await;
+            assert!(page.contains(&tree.path("10")), "the plan lists the first znodes: {page}");
+        }
+        team.approve(&request).await;
+        if is_operation {
+            team.expect_operation(&request).await;
+        } else {
+            team.expect_end(&request, "done").await;
+        }
+        let child = tree.client.create(&tree.path(&format!("{last}/n")), b"", &sequential).await;
+        assert_eq!(child.unwrap().1.into_i64(), 7, "the counter was requested too");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -34,29 +34,35 @@ use crate::support::{
     members::{Members, connector},
     packages::multipart,
     postgres::TestDatabase,
+    preview::{post_multipart, upload_id},
     shell::Shell,
     test_server::{TestServer, shared_ensemble_path, signed_in_to},
     users::{ApiClient, api_client, grant_editor_role, signed_in_user},
 };
 
-struct Fixture {
-    server: TestServer,
-    database: TestDatabase,
+pub(super) struct Fixture {
+    pub server: TestServer,
+    pub database: TestDatabase,
     /// An API client that may edit all znodes.
-    editor: ApiClient,
-    ensemble_url: String,
+    pub editor: ApiClient,
+    pub ensemble_url: String,
     /// The root of a tree that no other test touches.
-    root: String,
+    pub root: String,
 }
 
 impl Fixture {
-    async fn new(name: &str) -> Self {
+    pub async fn new(name: &str) -> Self {
         Self::with_cluster(Members::shared().await.cluster(), name).await
     }
 
     /// Creates a fixture for tests that need other ensembles besides the shared one.
     async fn with_cluster(cluster: ClusterConfig, name: &str) -> Self {
         let (server, database) = signed_in_to(cluster).await;
+        Self::with_server(server, database, name).await
+    }
+
+    /// Creates a fixture on a server to which the administrator is signed in.
+    pub async fn with_server(server: TestServer, database: TestDatabase, name: &str) -> Self {
         let ensemble_url = shared_ensemble_path(&server).await;
         let editor = api_client(&server, "editor", "*").await;
         server
@@ -70,16 +76,16 @@ impl Fixture {
         fixture
     }
 
-    fn path(&self, subpath: &str) -> String {
+    pub fn path(&self, subpath: &str) -> String {
         format!("{}{subpath}", self.root)
     }
 
-    async fn request(&self, action: &str, mut body: Value) -> (u16, Value) {
+    pub async fn request(&self, action: &str, mut body: Value) -> (u16, Value) {
         body["reason"] = "CHG-7".into();
         self.editor.post(&format!("{}/znode/{action}", self.ensemble_url), &body).await
     }
 
-    async fn apply(&self, action: &str, body: Value) -> Value {
+    pub async fn apply(&self, action: &str, body: Value) -> Value {
         let (status, response) = self.request(action, body).await;
         assert_eq!(status, 200, "{response}");
         response
@@ -92,13 +98,19 @@ impl Fixture {
         format!("{} {} {}", problem["kind"].as_str().unwrap(), problem["title"], problem["detail"])
     }
 
-    async fn undo(&self, change: &Value) -> (u16, Value) {
+    pub async fn undo(&self, change: &Value) -> (u16, Value) {
         self.editor
             .post(
                 &format!("{}/znode/undo", self.ensemble_url),
                 &json!({ "number": change["number"] }),
             )
             .await
+    }
+
+    /// Lists the changes at and below a znode, newest first.
+    pub async fn changes(&self, subpath: &str) -> Vec<Value> {
+        let url = format!("{}/znode/changes?path={}", self.ensemble_url, self.path(subpath));
+        self.editor.get(&url).await.1["items"].as_array().unwrap().clone()
     }
 
     async fn znode(&self, subpath: &str) -> (u16, Value) {
@@ -109,12 +121,12 @@ impl Fixture {
         self.znode(subpath).await.1["data"]["text"].as_str().unwrap_or_default().to_owned()
     }
 
-    async fn kazoo(&self, lines: &[&str]) -> Value {
+    pub async fn kazoo(&self, lines: &[&str]) -> Value {
         kazoo(&Members::shared().await.addresses[0].to_string(), &self.root, lines).await
     }
 
     /// Runs `menagerie znodes VERB ENSEMBLE ARGUMENTS`.
-    async fn command(&self, verb: &str, arguments: &[&str]) -> (i32, String) {
+    pub async fn command(&self, verb: &str, arguments: &[&str]) -> (i32, String) {
         let ensemble = self.ensemble_url.trim_start_matches("/ensembles/");
         Shell::new(&self.server.url, &self.editor.secret)
             .run(&[&["znodes", verb, ensemble], arguments].concat())
@@ -135,7 +147,7 @@ impl Fixture {
     }
 
     /// Reads a znode with an independent client.
-    async fn bytes(&self, subpath: &str) -> Option<Vec<u8>> {
+    pub async fn bytes(&self, subpath: &str) -> Option<Vec<u8>> {
         let client = self.zk_client().await;
         client.sync("/").await.unwrap();
         client.get_data(&self.path(subpath)).await.ok().map(|(data, _)| data)
@@ -187,6 +199,20 @@ impl Fixture {
                 response.text().await.unwrap()
             },
         )
+    }
+
+    /// Posts the import page's form. Returns the URL that it leads to, and that page.
+    pub async fn post_import(&self, fields: &[(&str, &str)]) -> (String, String) {
+        let url = format!("{}/znodes/import", self.ensemble_url);
+        let response =
+            post_multipart(&self.server.client, &format!("{}{url}", self.server.url), fields).await;
+        match TestServer::location(&response) {
+            location if location.is_empty() => (url, response.text().await.unwrap()),
+            location => {
+                let page = self.server.get(&location).await.text().await.unwrap();
+                (location, page)
+            }
+        }
     }
 
     /// Connects an independent ZooKeeper client to the ensemble.

@@ -66,6 +66,12 @@ async fn writes_follow_jute_maxbuffer() {
         kazoo(&raised.client_address().await, "/", &["result = len(zk.get('/large')[0])"]).await,
         3_100_000
     );
+    let write =
+        json!({ "path": "/large", "version": 1, "text": "y".repeat(3_100_000), "reason": "x" });
+    let (_, written) = post(&raised, "write", write).await;
+    assert_eq!(post(&raised, "undo", json!({ "number": written["number"] })).await.0, 200);
+    let is_undone = ["result = zk.get('/large')[0] == b'x' * 3_100_000"];
+    assert_eq!(kazoo(&raised.client_address().await, "/", &is_undone).await, true);
 
     let shell = Shell::new(&server.url, &editor.secret);
     let from = raised.name().to_string();
@@ -161,19 +167,19 @@ async fn no_request_adds_more_than_64_mb() {
         "below": 3_102,
         "reason": "x",
     });
-    let cases: [(&str, RequestBuilder, u16); 14] = [
+    let cases: [(&str, RequestBuilder, u16); 13] = [
         ("import", post("znode/import", json!({ "znodes": largest_import, "reason": "x" })), 200),
         ("ACL of a subtree", post("znode/acl", acl), 200),
-        ("move", post("znode/move", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
         ("search", editor.request("GET", &api_path("znode/find?path=/t&text=needle")), 200),
         ("compare", editor.request("GET", &api_path("znode/compare?path=/t&other=/t/c")), 200),
         ("plan of a delete", post("znode/delete?dryRun=true", json!({ "path": "/t" })), 200),
         ("plan of a clear", post("znode/clear?dryRun=true", json!({ "path": "/t" })), 200),
-        ("copy", post("znode/copy", json!({ "path": "/t", "to": "/u", "reason": "x" })), 409),
+        // A move is a copy and a delete.
+        ("move", post("znode/move", json!({ "path": "/t", "to": "/u", "reason": "x" })), 200),
         (
             "copy of large ACLs",
-            post("znode/copy", json!({ "path": "/acls", "to": "/u", "reason": "x" })),
-            409,
+            post("znode/copy", json!({ "path": "/acls", "to": "/v", "reason": "x" })),
+            200,
         ),
         (
             "delete of large ACLs",
@@ -200,7 +206,7 @@ async fn no_request_adds_more_than_64_mb() {
         ),
         (
             "delete",
-            post("znode/delete", json!({ "path": "/t", "below": 3_102, "reason": "x" })),
+            post("znode/delete", json!({ "path": "/u", "below": 3_102, "reason": "x" })),
             200,
         ),
     ];

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::support::{
+    kazoo::kazoo,
     preview::{confirm_preview, unescape},
     users::grant_editor_role,
 };
@@ -65,6 +66,31 @@ async fn deleted_subtree_comes_back_whole_from_its_row() {
     ] {
         assert_eq!(fixture.data(path).await.as_deref(), expected.map(str::as_bytes), "{path}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn parent_of_9_000_children_comes_back() {
+    let fixture = Fixture::start(Vec::new()).await;
+    grant_editor_role(&fixture.server).await;
+    let address = fixture.members.addresses[0].to_string();
+    let for_each_child = |write: &str| {
+        format!(
+            "for first in range(0, 9_000, 3_000): t = zk.transaction(); [t.{write} for n in \
+             range(first, first + 3_000)]; t.commit()"
+        )
+    };
+    let create = for_each_child("create(f'/q/{n}', b'%d' % n)");
+    kazoo(&address, "/", &["zk.create('/q')", &create]).await;
+    fixture.back_up().await;
+    kazoo(&address, "/", &[&for_each_child("delete(f'/q/{n}')"), "zk.delete('/q')"]).await;
+
+    fixture.bring_back(&fixture.choose(&[("one_path", "yes"), ("path", "/q")]).await).await;
+    let is_whole = async || {
+        let stat = fixture.owner.check_stat("/q").await.unwrap();
+        stat.is_some_and(|stat| stat.num_children == 9_000)
+    };
+    wait_until("all children are back", 60, is_whole).await;
+    assert_eq!(fixture.data("/q/8999").await.as_deref(), Some(&b"8999"[..]));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,9 +1,9 @@
-//! Children are deleted in batches.
+//! Children are deleted while clients go on using their parent.
 
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_clears_in_batches_and_skips_ephemerals() {
+async fn command_clears_up_to_its_limit_and_skips_ephemerals() {
     let fixture = Fixture::new("clear").await;
     let fill = [
         "zk.create(root + '/q')",
@@ -61,7 +61,7 @@ async fn command_clears_in_batches_and_skips_ephemerals() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn page_clears_in_batches_and_keeps_new_children() {
+async fn page_clears_the_previewed_children_and_keeps_new_ones() {
     let fixture = Fixture::new("clear-page").await;
     grant_editor_role(&fixture.server).await;
     for subpath in ["/q", "/q/b", "/q/c", "/q/d"] {
@@ -70,14 +70,9 @@ async fn page_clears_in_batches_and_keeps_new_children() {
     let page = fixture.form("clear", "/q").await;
     assert!(page.contains("3 children left."), "{page}");
     fixture.seed("/q/a", b"new").await;
-    let (status, next) =
-        fixture.submit("clear", &page, &[("batch_size", "2"), ("typed", "q")]).await;
-    assert!(status == 303 && next.contains("/znodes/clear?"), "{next}");
-    assert!(fixture.server.get(&next).await.text().await.unwrap().contains("2 children left."));
-    assert_eq!(
-        fixture.kazoo(&["result = sorted(zk.get_children(root + '/q'))"]).await,
-        json!(["a", "d"])
-    );
+    let (status, next) = fixture.submit("clear", &page, &[("typed", "q")]).await;
+    assert!(status == 303 && next.contains("/znodes?path="), "{next}");
+    assert_eq!(fixture.kazoo(&["result = zk.get_children(root + '/q')"]).await, json!(["a"]));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -148,37 +143,19 @@ async fn clear_skips_child_that_is_being_written() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_succeeds_if_parent_empties_between_batches() {
+async fn command_succeeds_if_consumers_have_emptied_the_parent() {
     let fixture = Fixture::new("clear-drained").await;
-    fixture.kazoo(&["for n in range(100): zk.create(f'{root}/q/{n:02}', makepath=True)"]).await;
-    let consumer = fixture.zk_client().await;
-    let queue = fixture.path("/q");
-    let items: Vec<String> = (0..100).map(|n| format!("{queue}/{n:02}")).collect();
-    consumer.sync("/").await.unwrap();
-    let consumer_task = tokio::spawn(async move {
-        while consumer.check_stat(&items[0]).await.unwrap().is_some() {
-            tokio::time::sleep(Duration::from_millis(2)).await;
-        }
-        // Delete from the back, so that the previous batch has reported many remaining children.
-        let deletes: Vec<_> = items.iter().rev().map(|item| consumer.delete(item, None)).collect();
-        futures::future::join_all(deletes).await.into_iter().flatten().count()
-    });
-    let (code, output) = fixture
-        .command("clear", &[&queue, "--confirm", "q", "--reason", "x", "--batch", "1"])
-        .await;
+    fixture.kazoo(&["zk.delete(zk.create(root + '/q/item', makepath=True))"]).await;
     assert_eq!(
-        (code, output),
-        (
-            0,
-            format!("deleted {} children, skipped 0, 0 left\n", 100 - consumer_task.await.unwrap())
-        )
+        fixture.command("clear", &[&fixture.path("/q"), "--confirm", "q", "--reason", "x"]).await,
+        (0, "deleted 0 children, skipped 0, 0 left\n".into())
     );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn command_gets_past_child_that_keeps_changing() {
     let fixture = Fixture::new("clear-stuck").await;
-    // On a busy machine the worker may pause for a whole batch, and then lose its znode.
+    // On a busy machine the worker may pause for the whole change, and then lose its znode.
     for attempt in 0..5 {
         let parent = fixture.path(&format!("/{attempt}/q"));
         fixture
@@ -191,9 +168,8 @@ async fn command_gets_past_child_that_keeps_changing() {
         worker.sync("/").await.unwrap();
         let worker_task =
             tokio::spawn(async move { while worker.set_data(&busy, b"", None).await.is_ok() {} });
-        let (code, output) = fixture
-            .command("clear", &[&parent, "--confirm", "q", "--reason", "x", "--batch", "1"])
-            .await;
+        let (code, output) =
+            fixture.command("clear", &[&parent, "--confirm", "q", "--reason", "x"]).await;
         worker_task.abort();
         if !output.starts_with("deleted 2 children") {
             assert_eq!((code, output.as_str()), (0, "deleted 1 children, skipped 1, 0 left\n"));

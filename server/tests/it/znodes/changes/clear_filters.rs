@@ -202,7 +202,7 @@ async fn page_deletes_only_with_the_filter_that_it_previewed() {
         ])
         .await;
     fixture.catch_up().await;
-    let filtered = [("batch_size", "9"), ("typed", "q"), ("name_pattern", "tmp-*")];
+    let filtered = [("typed", "q"), ("name_pattern", "tmp-*")];
 
     let (status, next) =
         fixture.submit("clear", &fixture.form("clear", "/q").await, &filtered).await;
@@ -212,7 +212,7 @@ async fn page_deletes_only_with_the_filter_that_it_previewed() {
         preview.contains("To delete: 2 children (2 znodes, 0 bytes). To keep: 1."),
         "{preview}"
     );
-    let (_, next) = fixture.submit("clear", &preview, &filtered[..2]).await;
+    let (_, next) = fixture.submit("clear", &preview, &filtered[..1]).await;
     assert!(next.contains("/znodes/clear?"), "{next}");
     assert_eq!(fixture.children("/q").await, json!(["keep", "tmp-1", "tmp-2"]));
 

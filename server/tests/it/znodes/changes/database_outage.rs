@@ -4,6 +4,7 @@
 use sqlx::Executor;
 
 use super::*;
+use crate::znodes::operations::Moment;
 
 impl Fixture {
     /// Fails each new audit row that meets the condition.
@@ -19,9 +20,7 @@ impl Fixture {
     }
 
     async fn last_change(&self) -> Value {
-        self.editor.get(&format!("{}/znode/changes?path={}", self.ensemble_url, self.root)).await.1
-            ["items"][0]
-            .take()
+        self.changes("").await.remove(0)
     }
 }
 
@@ -77,26 +76,23 @@ async fn undo_of_delete_without_outcome_creates_what_is_missing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn interrupted_import_says_how_far_it_got() {
+async fn interrupted_import_goes_on_by_itself() {
     let fixture = Fixture::new("half-import").await;
     let file = tempfile::NamedTempFile::new().unwrap();
     let lines: String = (0..1_100)
         .map(|n| format!("{}\n", json!({ "path": fixture.path(&format!("/{n}")), "text": "" })))
         .collect();
     std::fs::write(&file, lines).unwrap();
-    fixture
-        .fail_audit_rows(
-            "new.action = 'import_znodes' and exists (select from audit_event \
-             where action = 'import_znodes')",
-        )
-        .await;
-    let (code, output) =
-        fixture.command("import", &[file.path().to_str().unwrap(), "--reason", "x"]).await;
-    assert!(
-        code == 1
-            && output.contains("after 1000 znodes")
-            && !output.contains("Nothing was changed"),
-        "{code} {output}"
-    );
-    assert_eq!(fixture.kazoo(&["result = len(zk.get_children(root))"]).await, 1_000);
+    fixture.stall(Moment::FirstPartSent).await;
+    let arguments = [file.path().to_str().unwrap(), "--reason", "x"];
+    let ((code, output), ()) = tokio::join!(fixture.command("import", &arguments), async {
+        fixture.wait_for_stall().await;
+        fixture.end_stall().await;
+    });
+    assert!(code == 0 && output.contains("created 1100"), "{code} {output}");
+    let count = ["result = len(zk.get_children(root))"];
+    assert_eq!(fixture.kazoo(&count).await, 1_100);
+
+    assert_eq!(fixture.undo(&fixture.last_change().await).await.0, 200);
+    assert_eq!(fixture.kazoo(&count).await, 0);
 }

@@ -140,21 +140,13 @@ async fn page_imports_hidden_digests_with_a_substitute_acl() {
     let line =
         json!({ "path": fixture.path("/a"), "acl": ["world:anyone:r", "digest:app:x:cdrwa"] })
             .to_string();
+    let (preview, _) = fixture.post_import(&[("file", &line)]).await;
+    assert!(preview.contains("upload="), "the file is kept: {preview}");
+    let upload = preview.split_once("upload=").unwrap().1.split('&').next().unwrap();
     for (acl, is_refused) in [("", true), ("ip:10.0.0.1:a", false)] {
-        let (content_type, body) =
-            multipart(&[("lines", line.as_bytes()), ("acl", acl.as_bytes()), ("reason", b"x")]);
-        let form = fixture
-            .server
-            .client
-            .post(format!("{}{}/znodes/import", fixture.server.url, fixture.ensemble_url));
-        let response = form
-            .header("sec-fetch-site", "same-origin")
-            .header("content-type", content_type)
-            .body(body)
-            .send()
-            .await
-            .unwrap();
-        assert_eq!(TestServer::location(&response).contains("problem="), is_refused, "{acl}");
+        let (location, _) =
+            fixture.post_import(&[("upload", upload), ("acl", acl), ("reason", "x")]).await;
+        assert_eq!(location.contains("problem="), is_refused, "{acl}");
     }
     assert_eq!(
         fixture.kazoo(&["result = [entry.id.id for entry in zk.get_acls(root + '/a')[0]]"]).await,

@@ -245,33 +245,29 @@ async fn tree_round_trips_through_export_and_import() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn import_and_copy_create_missing_parents_and_undo_removes_them() {
+    let fixture = Fixture::new("parents").await;
+    let znodes = json!([{ "path": fixture.path("/a/b/leaf"), "text": "x" }]);
+    let imported = fixture.apply("import", json!({ "znodes": znodes })).await;
+    let copy = json!({ "path": fixture.path("/a/b/leaf"), "to": fixture.path("/c/d/leaf") });
+    let copied = fixture.apply("copy", copy).await;
+    assert_eq!(fixture.bytes("/c/d/leaf").await.unwrap(), b"x");
+    for change in [copied, imported] {
+        assert_eq!(fixture.undo(&change).await.0, 200, "{change}");
+    }
+    assert_eq!(fixture.kazoo(&["result = zk.get_children(root)"]).await, json!([]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn page_previews_file_before_import() {
     let fixture = Fixture::new("imported").await;
     fixture.apply("create", json!({ "path": fixture.path("/a"), "text": "theirs" })).await;
     grant_editor_role(&fixture.server).await;
-    let url = format!("{}/znodes/import", fixture.ensemble_url);
     let to = fixture.path("/b");
     // A byte order mark and CRLF line endings, as a Windows editor saves them.
     let file =
         "\u{feff}{\"path\":\"/x\",\"text\":\"<b>\"}\r\n\r\n{\"path\":\"/x/c\",\"text\":\"2\"}\r\n";
-    let send = async |fields: &[(&str, &str)]| {
-        let fields: Vec<_> = fields.iter().map(|(name, value)| (*name, value.as_bytes())).collect();
-        let (content_type, body) = multipart(&fields);
-        let request = fixture
-            .server
-            .client
-            .post(format!("{}{url}", fixture.server.url))
-            .header("content-type", content_type)
-            .body(body);
-        let response = request.send().await.unwrap();
-        match response.headers().get("location") {
-            Some(to) => (
-                to.to_str().unwrap().to_owned(),
-                fixture.server.get(to.to_str().unwrap()).await.text().await.unwrap(),
-            ),
-            None => (url.clone(), response.text().await.unwrap()),
-        }
-    };
+    let send = async |fields: &[(&str, &str)]| fixture.post_import(fields).await;
     let (_, preview) = send(&[("file", file), ("to", &to)]).await;
     assert!(preview.contains("2 znodes to create, 0 to replace, 0 unchanged"), "{preview}");
     assert_eq!(fixture.znode("/b").await.0, 404, "the preview must not write anything");
@@ -283,7 +279,8 @@ async fn page_previews_file_before_import() {
     );
     let (_, error_page) = send(&[("file", "{\"path\":\"/x\"}\n{\"path\":\"x\"}")]).await;
     assert!(error_page.contains("Line 2: It must start with"), "{error_page}");
-    let (location, page) = send(&[("lines", file), ("to", &to), ("reason", "CHG-8")]).await;
+    let upload = upload_id(&preview);
+    let (location, page) = send(&[("upload", &upload), ("to", &to), ("reason", "CHG-8")]).await;
     assert!(location.contains("/znodes?path=") && page.contains("Imported"), "{location}");
     assert_eq!(
         [fixture.text("/b").await, fixture.text("/b/c").await, fixture.text("/a").await],
@@ -291,12 +288,10 @@ async fn page_previews_file_before_import() {
     );
 
     fixture.apply("create", json!({ "path": fixture.path("/a/only-now") })).await;
-    assert!(
-        send(&[("file", file), ("to", &fixture.path("/a"))]).await.1.contains("/a/only-now"),
-        "znodes missing from the file are listed"
-    );
+    let (_, preview) = send(&[("file", file), ("to", &fixture.path("/a"))]).await;
+    assert!(preview.contains("/a/only-now"), "znodes missing from the file are listed");
     send(&[
-        ("lines", file),
+        ("upload", &upload_id(&preview)),
         ("to", &fixture.path("/a")),
         ("on", &fixture.path("/a/c")),
         ("only", "chosen"),
@@ -413,26 +408,22 @@ async fn comparison_reports_branches_hidden_by_acls() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn large_tree_can_be_deleted_but_not_copied() {
+async fn tree_of_large_znodes_is_copied_and_deleted() {
     let fixture = Fixture::new("large").await;
     fixture
         .kazoo(&[
             "zk.create(root + '/t')",
-            "for n in range(34): zk.create(f'{root}/t/{n}', bytes(1_000_000))",
+            "for n in range(10): zk.create(f'{root}/t/{n}', bytes([n]) * 1_000_000)",
         ])
         .await;
-    assert!(
-        fixture
-            .expect_refusal(
-                "copy",
-                json!({ "path": fixture.path("/t"), "to": fixture.path("/copy") })
-            )
-            .await
-            .contains("holds more than")
-    );
-    let plan = fixture.apply("delete?dryRun=true", json!({ "path": fixture.path("/t") })).await;
-    assert_eq!(plan["below"]["bytes"], 34_000_000);
-    fixture.apply("delete", json!({ "path": fixture.path("/t"), "below": 35 })).await;
+    fixture.apply("copy", json!({ "path": fixture.path("/t"), "to": fixture.path("/copy") })).await;
+    let is_copied =
+        "result = all(zk.get(f'{root}/copy/{n}')[0] == bytes([n]) * 1_000_000 for n in range(10))";
+    assert_eq!(fixture.kazoo(&[is_copied]).await, true);
+    let plan = fixture.apply("delete?dryRun=true", json!({ "path": fixture.root })).await;
+    assert_eq!(plan["below"]["bytes"], 20_000_000 + "root".len());
+    fixture.apply("delete", json!({ "path": fixture.root, "below": 23 })).await;
+    assert_eq!(fixture.bytes("").await, None);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -465,7 +456,7 @@ async fn comparison_of_deep_tree_terminates() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn tree_with_large_acls_can_be_exported_but_not_copied() {
+async fn tree_with_large_acls_is_copied_and_exported() {
     let fixture = Fixture::new("large-acls").await;
     let fill = [
         "acl = [make_acl('world', 'anyone', all=True)] + [make_acl('ip', f'10.0.{n // 250}.{n % \
@@ -474,15 +465,9 @@ async fn tree_with_large_acls_can_be_exported_but_not_copied() {
         "for n in range(70): zk.create(f'{root}/t/{n:02}', acl=acl)",
     ];
     fixture.kazoo(&fill).await;
-    assert!(
-        fixture
-            .expect_refusal(
-                "copy",
-                json!({ "path": fixture.path("/t"), "to": fixture.path("/copy") })
-            )
-            .await
-            .contains("holds more than")
-    );
+    fixture.apply("copy", json!({ "path": fixture.path("/t"), "to": fixture.path("/copy") })).await;
+    let entries = "result = [len(zk.get_acls(f'{root}/copy/{n:02}')[0]) for n in range(70)]";
+    assert_eq!(fixture.kazoo(&[entries]).await, Value::from(vec![2_001; 70]));
     let (code, exported) = fixture.command("export", &[&fixture.path("/t")]).await;
     let paths: Vec<Value> =
         exported.lines().map(|line| line.parse::<Value>().unwrap()["path"].take()).collect();
