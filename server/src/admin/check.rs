@@ -13,7 +13,7 @@ use menagerie_core::{
 use menagerie_integrations::{oidc::OidcProvider, prometheus::Prometheus};
 use menagerie_kubernetes::{Cluster, required_permissions};
 use menagerie_model::{
-    IntoEnumIterator, Permission,
+    Permission,
     actions::{ActionKind, restore::EXEC},
     ensemble::driver::DriverKind,
 };

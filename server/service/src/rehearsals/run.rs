@@ -77,6 +77,7 @@ impl RehearsalService {
     }
 
     /// Moves the rehearsal on, and returns it as it is then. No error ends its operation.
+    #[expect(clippy::result_large_err, reason = "it is returned once for each attempt")]
     async fn advance(&self, work: &Work, gives_up: bool) -> StepResult<Rehearsal> {
         self.try_advance(work, gives_up).await.map_err(|error| {
             warn!(error = error.chain(), "could not continue a rehearsal, and will try again");

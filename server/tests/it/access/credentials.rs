@@ -251,7 +251,7 @@ async fn znode_copy_does_not_leak_credential_hash() {
     let copy = async |cx| {
         services
             .znodes()
-            .copy_compared_znodes(&cx, &source.name(), &query, &["own".into()], "x")
+            .copy_compared_znodes(&cx, &source.name(), &query, &["own".into()], "x", None)
             .await
     };
     let refused = copy(actor::with_roles("editor", roles.into())).await.err().unwrap();
@@ -276,7 +276,7 @@ async fn znode_copy_does_not_leak_credential_hash() {
     let viewer = actor::with_roles("viewer of the source", viewer);
     let refused = services
         .znodes()
-        .copy_compared_znodes(&viewer, &source.name(), &query, &["app".into()], "x")
+        .copy_compared_znodes(&viewer, &source.name(), &query, &["app".into()], "x", None)
         .await
         .err()
         .unwrap();

@@ -3,7 +3,7 @@
 
 use menagerie_core::config::Route;
 use menagerie_model::{
-    IntoEnumIterator, Permission,
+    Permission,
     actions::{ActionKind, intent::Intent, scheduling::SchedulingFact},
     ensemble::driver::DriverKind,
     error::AppError,

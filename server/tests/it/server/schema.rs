@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use menagerie_core::clock::Clock;
-use menagerie_model::{IntoEnumIterator, actions::ActionKind, audit::AuditAction};
+use menagerie_model::{actions::ActionKind, audit::AuditAction};
 use menagerie_store::Store;
 use secrecy::SecretString;
 use sqlx::Executor;

@@ -6,7 +6,7 @@ mod cases;
 use std::collections::BTreeSet;
 
 use menagerie_model::{
-    EnsembleName, IntoEnumIterator,
+    EnsembleName,
     access::{AccountId, BindingId},
     actions::ActionKind,
     requests::{Cause, ChangeRequest, RequestId, StartTime, Subject},

@@ -2,7 +2,7 @@
 
 use Level::{Admin, AdminOfCluster, Operator, TemporaryAdmin};
 use menagerie_model::{
-    EnsembleName, IntoEnumIterator,
+    EnsembleName,
     actions::{ActionKind, intent::Intent},
 };
 use serde_json::{Value, from_value, json};
@@ -35,6 +35,7 @@ pub fn cases(namespace: &str) -> Vec<Case> {
 fn cases_of(action: ActionKind, namespace: &str) -> Vec<Case> {
     let case = |needs, body, parameters| new_case(action, needs, body, parameters);
     match action {
+        ActionKind::Data(_) => unreachable!("it has no plan page, and its own routes"),
         ActionKind::Create => creations(namespace),
         ActionKind::Scale => vec![
             case(Operator, json!({"members": 3}), json!({"to": 3})),
