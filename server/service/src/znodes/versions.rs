@@ -34,10 +34,22 @@ pub struct NeededVersion<'a> {
     pub is_reachable: bool,
 }
 
-/// Returns the table whose version this record of a ClickHouse replica expects to be raised, and
+/// Returns the table whose version this record of a ClickHouse replica depends on, and
 /// that version. Older files and those of other tools don't have it with the table.
 pub fn expected_by(record: &Record) -> Option<(ZnodePath, i32)> {
-    expected_version(&record.path, record.data.as_deref()).filter(|(_, version)| *version > 0)
+    expected_version(&record.path, record.data.as_deref())
+}
+
+/// Adds the versions that ClickHouse's replicas among the writes expect, because the undo of an
+/// earlier release has none.
+pub fn complete(writes: &mut [Write]) {
+    let expected: Vec<(ZnodePath, i32)> =
+        writes.iter().filter_map(|write| expected_version(write.path(), write.data())).collect();
+    for (table, version) in expected {
+        if let Some(write) = writes.iter_mut().find(|write| *write.path() == table) {
+            write.raise_final_version(version);
+        }
+    }
 }
 
 /// Returns the highest version that the existing replicas of a table expect, or `None` if it has

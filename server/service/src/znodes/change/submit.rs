@@ -62,9 +62,10 @@ impl ZnodeService {
         name: &EnsembleName,
         selected: &ZnodePath,
         session: Session,
-        writes: Vec<Write>,
+        mut writes: Vec<Write>,
         record: ChangeRecord<'_>,
     ) -> Result<Submitted<AppliedChange>> {
+        versions::complete(&mut writes);
         // An undo may hold the only copy of the data, so it goes ahead and reports the version
         // afterwards.
         if record.undoes.is_none() {

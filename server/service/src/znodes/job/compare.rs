@@ -61,6 +61,13 @@ enum Present {
     },
 }
 
+struct TableVersions {
+    /// The version that the job's write leaves, which can't be lowered.
+    written: i32,
+    /// The highest one that its record or its replicas expect.
+    expected: Option<i32>,
+}
+
 pub struct Comparer {
     existing: Existing,
     /// Records that wait, the next one last.
@@ -74,7 +81,7 @@ pub struct Comparer {
     /// The counters that are too high unless enough children follow, with the steps that they lack.
     high_counters: HashMap<ZnodePath, u32>,
     /// The metadata of ClickHouse tables that this job writes.
-    written_tables: HashSet<ZnodePath>,
+    written_tables: HashMap<ZnodePath, TableVersions>,
 }
 
 impl Comparer {
@@ -87,7 +94,7 @@ impl Comparer {
             known_bytes: 0,
             last_acl: Arc::default(),
             high_counters: HashMap::new(),
-            written_tables: HashSet::new(),
+            written_tables: HashMap::new(),
         }
     }
 
@@ -101,12 +108,24 @@ impl Comparer {
         self.queue = records;
     }
 
-    /// Notes the counters that have stayed too high, after the last record.
-    pub fn finish(&mut self, totals: &mut Totals) {
+    /// Notes the counters that have stayed too high, after the last record. Fails if a table would
+    /// pass the version that its replicas expect.
+    pub fn finish(&mut self, totals: &mut Totals) -> Read<()> {
         let behind = self.high_counters.drain().filter(|(_, steps)| *steps > MAX_COUNTER_STEPS);
         let mut parents: Vec<ZnodePath> = behind.map(|(parent, _)| parent).collect();
         parents.sort();
         parents.into_iter().for_each(|parent| totals.add_counter_behind(parent));
+        for (table, TableVersions { written, expected }) in self.written_tables.drain() {
+            if let Some(version) = expected
+                && version < written
+            {
+                return Err(ZnodeAccessError::blocked(
+                    &table,
+                    ZnodeBlocker::LosesVersion { version },
+                ));
+            }
+        }
+        Ok(())
     }
 
     /// Compares some of the records that wait.
@@ -237,7 +256,7 @@ impl Comparer {
             Some(data) => (data, stat),
             None => session.data_and_stat(&record.path).await?,
         };
-        self.note_table(&record.path);
+        self.note_table(&record.path, stat.version.saturating_add(1), record.version);
         totals.add_first(&record.path);
         batch.changes.push(Change::set(record.path, record.data, record.version, before, &stat));
         Ok(())
@@ -256,7 +275,7 @@ impl Comparer {
         totals.add_first(&path);
         totals.add_difference(&path, data.as_ref().map_or(0, Vec::len), None);
         self.note_counter(&path, sequence, totals);
-        self.note_table(&path);
+        self.note_table(&path, 0, final_version);
         if *self.last_acl != *acl {
             self.known_bytes += acl_bytes(&acl);
             self.last_acl = acl.as_slice().into();
@@ -353,9 +372,9 @@ impl Comparer {
         }
     }
 
-    fn note_table(&mut self, path: &ZnodePath) {
+    fn note_table(&mut self, path: &ZnodePath, written: i32, expected: Option<i32>) {
         if replicas_beside(path).is_some() {
-            self.written_tables.insert(path.clone());
+            self.written_tables.insert(path.clone(), TableVersions { written, expected });
         }
     }
 
@@ -368,11 +387,14 @@ impl Comparer {
         batch: &mut Batch,
         totals: &mut Totals,
     ) -> Read<()> {
-        if self.written_tables.contains(&path) {
-            batch.versions.push((path, version));
+        if let Some(table) = self.written_tables.get_mut(&path) {
+            table.expected = table.expected.max(Some(version));
+            if version > table.written {
+                batch.versions.push((path, version));
+            }
             return Ok(());
         }
-        if totals.first_conflicts.contains(&path) {
+        if version == 0 || totals.first_conflicts.contains(&path) {
             return Ok(());
         }
         let (data, stat) = match session.data_and_stat(&path).await {
@@ -390,7 +412,7 @@ impl Comparer {
             totals.add_conflict(path);
             return Ok(());
         }
-        self.written_tables.insert(path.clone());
+        self.note_table(&path, stat.version + 1, Some(version));
         totals.raised_tables += 1;
         batch.changes.push(Change::set(path, data.clone(), Some(version), data, &stat));
         Ok(())

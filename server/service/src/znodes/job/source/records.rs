@@ -131,7 +131,7 @@ impl Source for Import<'_> {
     async fn next(&mut self, reading: &mut Reading) -> Read<Option<Batch>> {
         if self.comparer.needs_records() {
             let Some(records) = self.records.next().await? else {
-                self.comparer.finish(&mut reading.totals);
+                self.comparer.finish(&mut reading.totals)?;
                 return Ok(None);
             };
             self.comparer.add(records);

@@ -337,7 +337,7 @@ impl Source for SubtreeCopy {
         if self.comparer.needs_records() {
             self.subtree.fill(&mut self.queue, reading).await?;
             if self.queue.is_empty() {
-                self.comparer.finish(&mut reading.totals);
+                self.comparer.finish(&mut reading.totals)?;
                 return Ok(None);
             }
             let records = self.read_records(&reading.session).await?;

@@ -4,7 +4,7 @@
 //! It fails if a client has written or recreated one.
 
 use std::{
-    collections::HashMap,
+    collections::{HashMap, HashSet},
     hash::{BuildHasher, RandomState},
 };
 
@@ -13,7 +13,7 @@ use menagerie_core::error::Result;
 use menagerie_model::znodes::{
     Stat, ZnodePath,
     change::{NoUndo, ZnodeBlocker},
-    versions::{is_broker_id_counter, replicas_beside},
+    versions::{expected_version, is_broker_id_counter, replicas_beside},
 };
 use menagerie_store::{PartId, PartKind};
 use menagerie_zookeeper::{
@@ -49,6 +49,8 @@ pub struct Undo<'a> {
     /// For the hash of a parent, how many of its children the undo deletes.
     deleted_children: HashMap<u64, i32>,
     hasher: RandomState,
+    /// The metadata of ClickHouse tables that the undo brings back.
+    created_tables: HashSet<ZnodePath>,
 }
 
 /// A znode as the undo meets it. Its data is kept if the batch has room.
@@ -78,6 +80,7 @@ impl<'a> Undo<'a> {
             deletions: Deletions::default(),
             deleted_children: HashMap::new(),
             hasher: RandomState::new(),
+            created_tables: HashSet::new(),
         })
     }
 
@@ -106,6 +109,18 @@ impl<'a> Undo<'a> {
             .take_while(|entry| is_delete(entry) == are_deletes);
         let first = self.entries.len() - alike.count();
         Ok(self.entries.drain(first..).rev().collect())
+    }
+
+    fn create(&mut self, write: Write, batch: &mut Batch) {
+        if replicas_beside(write.path()).is_some() {
+            self.created_tables.insert(write.path().clone());
+        }
+        // A table's own version is kept only if its data shows that it is one.
+        let expected = expected_version(write.path(), write.data());
+        batch.versions.extend(
+            expected.filter(|(table, version)| *version > 0 && self.created_tables.contains(table)),
+        );
+        batch.changes.push(Change::create(write, None));
     }
 
     /// Notes the deletion of a znode that the job has created. Fails unless it is as the job left
@@ -162,9 +177,8 @@ impl Source for Undo<'_> {
             match (&entry.reversal.write, found) {
                 (Write::Delete { .. }, None) => {}
                 (Write::Delete { .. }, Some(found)) => self.delete(&entry, found, &mut batch)?,
-                (Write::Create { .. }, None) => {
-                    batch.changes.push(Change::create(entry.reversal.write, None))
-                }
+                (Write::Create { .. }, None) => self.create(entry.reversal.write, &mut batch),
+
                 (write @ Write::Create { path, sequence, final_version, .. }, Some(found)) => {
                     if found.checksum == checksum(write.data()) {
                         // An interrupted undo may have left it without its counter and version.
