@@ -136,7 +136,6 @@ impl ZnodeService {
         checks_parents: bool,
     ) -> Result<Option<Transaction>> {
         let mut reader = Reader::open(self, cx, name, job, session).await?;
-        reader.reading.reads_undo = false;
         let mut transaction = Transaction::default();
         let mut bytes = 0;
         let began_at = Instant::now();
@@ -161,7 +160,7 @@ impl ZnodeService {
                 || (writes.len() > 1
                     && (bytes > MAX_TRANSACTION_BYTES
                         || writes.iter().any(|write| matches!(write, Write::Acl { .. }))));
-            let has_large_undo = totals.bytes + totals.undo_bytes > MAX_INLINE_UNDO_BYTES as u64;
+            let has_large_undo = totals.undo_bytes > MAX_INLINE_UNDO_BYTES as u64;
             if is_several || has_large_undo || began_at.elapsed() > MAX_READ_TIME {
                 return Ok(None);
             }

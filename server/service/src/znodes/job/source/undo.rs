@@ -6,6 +6,7 @@
 use std::{
     collections::{HashMap, HashSet},
     hash::{BuildHasher, RandomState},
+    mem::discriminant,
 };
 
 use async_trait::async_trait;
@@ -27,7 +28,7 @@ use super::{
     deletions::{Deletions, read_acl},
 };
 use crate::znodes::{
-    ZnodeAccessError, ZnodeService,
+    MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService,
     job::{
         change::{BATCH_BYTES, BATCH_ZNODES, Batch, Change, Reversal, UndoEntry, checksum},
         run::Progress,
@@ -99,15 +100,16 @@ impl<'a> Undo<'a> {
                     && self.skipped.binary_search(&entry.index).is_err()
             });
         }
-        let is_delete = |entry: &UndoEntry| matches!(entry.reversal.write, Write::Delete { .. });
-        let are_deletes = self.entries.last().is_some_and(is_delete);
-        let alike = self
-            .entries
-            .iter()
-            .rev()
-            .take(BATCH_ZNODES)
-            .take_while(|entry| is_delete(entry) == are_deletes);
-        let first = self.entries.len() - alike.count();
+        let Some(next) = self.entries.last().map(|entry| &entry.reversal.write) else {
+            return Ok(Vec::new());
+        };
+        // The size of an ACL is known only once it is read.
+        let count =
+            if matches!(next, Write::Acl { .. }) { MAX_CONCURRENT_READS } else { BATCH_ZNODES };
+        let is_alike =
+            |entry: &&UndoEntry| discriminant(&entry.reversal.write) == discriminant(next);
+        let first =
+            self.entries.len() - self.entries.iter().rev().take(count).take_while(is_alike).count();
         Ok(self.entries.drain(first..).rev().collect())
     }
 
