@@ -220,7 +220,10 @@ impl ZnodeService {
         let mut steps = vec![ZnodeStep::Prepare, ZnodeStep::Write];
         if !matches!(
             job.selection,
-            Selection::Delete { .. } | Selection::Clear { .. } | Selection::Acl { .. }
+            Selection::Delete { .. }
+                | Selection::Clear { .. }
+                | Selection::Acl { .. }
+                | Selection::Move { .. }
         ) {
             steps.push(ZnodeStep::Finish);
         }

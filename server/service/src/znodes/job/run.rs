@@ -130,6 +130,7 @@ struct Lists<'a> {
     undo: PartWriter<'a, UndoEntry>,
     finishing: PartWriter<'a, Finishing>,
     count: u64,
+    has_deletes: bool,
 }
 
 impl<'a> Run<'a> {
@@ -152,6 +153,7 @@ impl<'a> Run<'a> {
                 PartKind::Finishing,
             ),
             count: 0,
+            has_deletes: false,
         };
         let mut reader =
             Reader::open(self.service, self.cx, &self.work.ensemble, self.job, self.session)
@@ -206,6 +208,10 @@ impl<'a> Run<'a> {
         let mut finishing: Vec<Finishing> = Vec::new();
         for Change { planned, undo } in batch.changes {
             let write = &planned.write;
+            if self.deletes_moved(write) && !lists.has_deletes {
+                lists.has_deletes = true;
+                lists.writes.flush().await?;
+            }
             if let Some(reversal) = undo {
                 let bytes = reversal.write.bytes();
                 lists.undo.push(UndoEntry { index: lists.count, reversal }, bytes);
@@ -241,6 +247,11 @@ impl<'a> Run<'a> {
             lists.finishing.push(item, bytes);
         }
         lists.finishing.flush_if_full().await
+    }
+
+    /// Returns whether the write belongs to the second half of a move.
+    const fn deletes_moved(&self, write: &Write) -> bool {
+        matches!((&self.job.selection, write), (Selection::Move { .. }, Write::Delete { .. }))
     }
 
     /// Returns whether the write copies a secret znode.
@@ -280,6 +291,10 @@ impl<'a> Run<'a> {
             self.work.report(self.progress.applied, Some(self.progress.writes));
             self.work.stop_if_asked().await;
             self.check_requester()?;
+            // The copy must be whole before its source goes, because the move may stop in between.
+            if writes.first().is_some_and(|planned| self.deletes_moved(&planned.write)) {
+                self.carry_over().await?;
+            }
             let is_resumed = self.progress.sent > self.progress.applied;
             self.progress.sent = self.progress.applied + writes.len() as u64;
             // This also shows that the operation hasn't been ended.
@@ -336,6 +351,26 @@ impl<'a> Run<'a> {
     }
 
     async fn finish(&mut self) -> Result<()> {
+        let carried = self.carry_over().await;
+        if matches!(&carried, Err(error) if !matches!(error.kind, AppError::ZnodeBlocked { .. })) {
+            return carried;
+        }
+        if let (Selection::Undo { number: undone, .. }, Some(number)) =
+            (&self.job.selection, self.progress.number)
+        {
+            self.service.store.mark_znode_change_undone(*undone, number).await?;
+        }
+        if let Selection::Import { .. } = self.job.selection
+            && let Some(upload) = self.job.source_spool()
+        {
+            self.service.store.expire_spool(upload, self.service.clock.now()).await?;
+        }
+        carried
+    }
+
+    /// Advances the counters and raises the versions. Goes on after a version that stays behind, and
+    /// then fails with it.
+    async fn carry_over(&mut self) -> Result<()> {
         let mut behind = None;
         while self.progress.finished_parts < self.progress.finishing_parts {
             let part = self
@@ -365,16 +400,6 @@ impl<'a> Run<'a> {
             if behind.is_none() {
                 self.save().await?;
             }
-        }
-        if let (Selection::Undo { number: undone, .. }, Some(number)) =
-            (&self.job.selection, self.progress.number)
-        {
-            self.service.store.mark_znode_change_undone(*undone, number).await?;
-        }
-        if let Selection::Import { .. } = self.job.selection
-            && let Some(upload) = self.job.source_spool()
-        {
-            self.service.store.expire_spool(upload, self.service.clock.now()).await?;
         }
         behind.map_or(Ok(()), Err)
     }

@@ -255,7 +255,11 @@ fn judge(planned: &PlannedWrite, stat: StatResult, is_resumed: bool) -> Verdict 
             return Verdict::Conflict(ZnodeBlocker::Deleted);
         }
         // The job may have locked itself out.
-        (StatResult::Denied, Write::Create { .. } | Write::Acl { .. }) if is_resumed => {
+        (StatResult::Denied, write)
+            if is_resumed
+                && (matches!(write, Write::Acl { .. })
+                    || planned.condition == Some(Condition::IfMissing)) =>
+        {
             return Verdict::Is(done);
         }
         (StatResult::Denied, Write::Create { .. }) => {
