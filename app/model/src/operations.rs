@@ -133,6 +133,10 @@ pub struct StepCount {
 pub struct Stall {
     pub since: Timestamp,
     pub cause: FailureReason,
+    /// The highest count of the attempts since then. Only a higher one is progress, because a step
+    /// may begin again from nothing.
+    #[serde(default)]
+    pub reached: u64,
 }
 
 impl Operation {
@@ -205,7 +209,8 @@ mod tests {
 
     #[test]
     fn only_running_step_has_time_left_or_stall() {
-        let stall = Stall { since: Timestamp::from_ms(0), cause: FailureReason::EnsembleGone };
+        let stall =
+            Stall { reached: 0, since: Timestamp::from_ms(0), cause: FailureReason::EnsembleGone };
         for (state, is_stalled, expected) in [
             (StepState::Running, false, (Some(30), false)),
             (StepState::Running, true, (None, true)),

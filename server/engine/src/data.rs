@@ -6,7 +6,7 @@ use std::time::Duration;
 use menagerie_model::{
     actions::data::DataStep,
     error::AppError,
-    operations::{ControlRequest, FailureReason, Stall, StepCount},
+    operations::{ControlRequest, FailureReason, Stall, StepCount, StepRecord},
 };
 use tokio::{
     sync::{Notify, watch},
@@ -103,7 +103,7 @@ async fn follow(run: &mut Run<'_>, work: &Work, pace: &mut Pace) -> Halt {
 fn update_count(run: &mut Run<'_>, work: &Work, pace: &mut Pace) {
     let Some(count) = *work.count.borrow() else { return };
     let record = &mut run.progress.steps[run.step_index];
-    if record.count.is_some_and(|earlier| earlier.done < count.done) {
+    if record.stall.as_ref().is_some_and(|stall| stall.reached < count.done) {
         record.stall = None;
     }
     let remaining_s = pace.remaining_s(count, Instant::now());
@@ -112,9 +112,12 @@ fn update_count(run: &mut Run<'_>, work: &Work, pace: &mut Pace) {
 
 fn to_halt(run: &mut Run<'_>, error: StepError) -> Halt {
     let now = run.clock.now();
-    let stall = &mut run.progress.steps[run.step_index].stall;
-    let since = stall.take().map_or(now, |stall| stall.since);
-    let to_stall = |cause: AppError| Stall { since, cause: cause.into() };
+    let StepRecord { stall, count, .. } = &mut run.progress.steps[run.step_index];
+    let (since, reached) = match stall.take() {
+        Some(stall) => (stall.since, stall.reached),
+        None => (now, count.map_or(0, |count| count.done)),
+    };
+    let to_stall = |cause: AppError| Stall { since, cause: cause.into(), reached };
     match error {
         StepError::Wait { delay, cause } => {
             *stall = cause.map(|cause| to_stall(*cause));
