@@ -82,6 +82,7 @@ impl Rejection {
             "not_now" => AppError::InvalidState,
             "not_in_kubernetes" => AppError::NotInKubernetes,
             "cannot_record" => AppError::CannotRecord,
+            "backup_store_unavailable" => AppError::BackupStoreUnavailable,
             "not_recorded" => AppError::NotRecorded,
             "internal" => AppError::Internal { request_id: form.request.clone() },
             "signed_out" => AppError::SignedOut,

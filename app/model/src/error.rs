@@ -240,6 +240,8 @@ pub enum AppError {
     },
     /// Postgres is unreachable. Reads continue, but nothing can be recorded.
     CannotRecord,
+    /// The backup store doesn't take or return the data of a change to znodes.
+    BackupStoreUnavailable,
     /// The change was made, but Postgres didn't take its outcome. Menagerie keeps trying to record
     /// it.
     NotRecorded,
@@ -309,7 +311,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 67] = [
+    pub const KINDS: [&'static str; 68] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -359,6 +361,7 @@ impl AppError {
         "not_requester",
         "too_many_requests",
         "cannot_record",
+        "backup_store_unavailable",
         "not_recorded",
         "cluster_silent",
         "ensemble_silent",
@@ -458,6 +461,7 @@ impl AppError {
             AppError::Starting
             | AppError::OidcUnavailable
             | AppError::CannotRecord
+            | AppError::BackupStoreUnavailable
             | AppError::OperationUnseen { .. }
             | AppError::ClusterUnreachable { .. }
             | AppError::EnsembleUnreachable { .. }

@@ -142,7 +142,11 @@ impl FormError {
             "too_large" => Some(413),
             "sign_in_refused" | "signed_out" | "token_refused" | "company_refused" => Some(401),
             "sign_in_slowed" | "too_fast" => Some(429),
-            "cannot_record" | "operation_unseen" | "cluster_silent" | "ensemble_silent"
+            "cannot_record"
+            | "backup_store_unavailable"
+            | "operation_unseen"
+            | "cluster_silent"
+            | "ensemble_silent"
             | "company_fails" => Some(503),
             "internal" | "not_recorded" => Some(500),
             _ => Some(400),

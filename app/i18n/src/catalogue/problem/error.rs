@@ -441,6 +441,16 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
                 "请勿重复此更改。数据库没有应答，恢复后 Menagerie 会记录结果。"
             ),
         ),
+        AppError::BackupStoreUnavailable => pair(
+            text!(
+                "The backup store doesn't take or return the data of this change.",
+                "备份存储无法写入或读取此变更的数据。"
+            ),
+            text!(
+                "Ask an administrator to check its space and its credentials. The server's log has the cause.",
+                "请联系管理员检查其空间和凭据。原因见服务端日志。"
+            ),
+        ),
         AppError::CannotRecord => pair(
             text!("The database does not respond.", "数据库没有应答。"),
             text!(

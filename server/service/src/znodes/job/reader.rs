@@ -49,6 +49,8 @@ pub struct Reader<'a> {
     /// Whether it checks each write against the caller's rights, and against the servers' limits.
     /// The preview of a subtree doesn't know yet what will be written.
     pub checks_writes: bool,
+    /// Whether the backup store would hold the undo.
+    pub has_store: bool,
 }
 
 impl<'a> Reader<'a> {
@@ -94,7 +96,16 @@ impl<'a> Reader<'a> {
         };
         let totals = Totals { expected, ..Totals::default() };
         let reading = Reading { session: session.clone(), totals, reads_undo: true };
-        Ok(Self { service, cx, name, job, source, reading, checks_writes: true })
+        Ok(Self {
+            service,
+            cx,
+            name,
+            job,
+            source,
+            reading,
+            checks_writes: true,
+            has_store: service.may_use_store(name),
+        })
     }
 
     /// Returns the next changes, or `None` at the end. Once the totals say that no undo is kept,
@@ -114,8 +125,7 @@ impl<'a> Reader<'a> {
             }
             totals.undo_bytes += change.undo.as_ref().map_or(0, |undo| undo.write.bytes() as u64);
         }
-        if totals.undo_bytes > MAX_UNDO_BYTES_IN_DATABASE && !self.service.may_use_store(self.name)
-        {
+        if totals.undo_bytes > MAX_UNDO_BYTES_IN_DATABASE && !self.has_store {
             totals.no_undo.get_or_insert(NoUndo::TooLarge);
         }
         if totals.no_undo.is_some() {

@@ -2,7 +2,7 @@
 
 use menagerie_core::{
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_engine::work::{StepResult, Work};
 use menagerie_model::{
@@ -139,7 +139,9 @@ impl<'a> Run<'a> {
             return Ok(());
         }
         self.remove_parts().await?;
-        // Deletes have no data, so they stay in Postgres, and need no backup store that works.
+        // An incident may have hit the store too, and must not keep anyone from cleaning up.
+        self.target.uses_store = self.target.uses_store && self.service.is_store_working().await;
+        // Deletes have no data, so they stay in Postgres.
         let writes_data =
             self.cleared().is_none() && !matches!(self.job.selection, Selection::Delete { .. });
         let mut lists = Lists {
@@ -158,6 +160,7 @@ impl<'a> Run<'a> {
         let mut reader =
             Reader::open(self.service, self.cx, &self.work.ensemble, self.job, self.session)
                 .await?;
+        reader.has_store = self.target.uses_store;
         while let Some(batch) = reader.next().await? {
             self.job.check_undo(&reader.reading.totals)?;
             self.store_batch(batch, &mut lists).await?;
@@ -199,7 +202,15 @@ impl<'a> Run<'a> {
     /// Removes what an interrupted attempt has stored.
     async fn remove_parts(&self) -> Result<()> {
         for part in self.service.store.parts_of(self.target.spool, &self.work.lease).await? {
-            self.service.remove_part(&part).await?;
+            if self
+                .service
+                .remove_part(&part)
+                .await
+                .ok_or_warn("could not remove an unused file")
+                .is_none()
+            {
+                self.service.store.delete_part(&part).await?;
+            }
         }
         Ok(())
     }

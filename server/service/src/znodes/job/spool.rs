@@ -1,7 +1,10 @@
 //! Stores lists of any length in compressed parts: in the backup store if it may hold the
 //! ensemble's data, and otherwise in Postgres.
 
-use std::io::{self, Read, Write};
+use std::{
+    io::{self, Read, Write},
+    time::Duration,
+};
 
 use bytes::Bytes;
 use futures::{StreamExt, TryStreamExt, stream};
@@ -14,6 +17,7 @@ use menagerie_model::{
 };
 use menagerie_store::{Leaseholder, PartId, PartKind, StoredPart, UnusedPart};
 use serde::{Serialize, de::DeserializeOwned};
+use tokio::time::timeout;
 use uuid::Uuid;
 
 use crate::{
@@ -27,6 +31,7 @@ const PART_ITEMS: usize = 5_000;
 const PART_BYTES: usize = 2 << 20;
 /// A scan for backups passes over names that begin with a dot.
 const FOLDER: &str = ".znodes";
+const STORE_CHECK_TIMEOUT: Duration = Duration::from_secs(10);
 const MAX_SWEPT_PARTS: u32 = 2_000;
 
 /// The spool that is being written.
@@ -113,7 +118,10 @@ impl Target<'_> {
         let key = format!("{FOLDER}/{}/{}", self.spool, Uuid::now_v7());
         let is_encrypted = files.config.has_key();
         self.save(id, &StoredPart { content: None, file: Some(key.clone()), is_encrypted }).await?;
-        files.put(&key, stream::iter([Ok(Bytes::from(content))]).boxed()).await
+        files
+            .put(&key, stream::iter([Ok(Bytes::from(content))]).boxed())
+            .await
+            .map_err(store_unavailable)
     }
 
     async fn save(&self, id: PartId, part: &StoredPart) -> Result<()> {
@@ -145,6 +153,15 @@ impl ZnodeService {
             && self.lookup.tenant_of(name).is_none_or(|tenant| is_allowed(&tenant.host))
     }
 
+    /// Returns whether the backup store takes a file now.
+    pub(super) async fn is_store_working(&self) -> bool {
+        let Some(archive) = &self.archive else { return false };
+        let checked = timeout(STORE_CHECK_TIMEOUT, archive.check())
+            .await
+            .unwrap_or_else(|elapsed| Err(elapsed.into()));
+        checked.ok_or_warn("could not use the backup store, so Postgres holds the undo").is_some()
+    }
+
     fn files(&self) -> Option<EncryptedFiles<'_>> {
         Some(EncryptedFiles {
             archive: self.archive.as_deref()?,
@@ -169,9 +186,14 @@ impl ZnodeService {
             (Some(content), _) => content,
             (None, file) => {
                 let (files, key) = self.files().zip(file).ok_or_else(unreadable)?;
-                let chunks =
-                    files.open(&key, is_encrypted).await?.map_ok(Vec::from).try_concat().await;
-                chunks.map_err(|error| unreadable().with_source(error))?
+                let chunks = files
+                    .open(&key, is_encrypted)
+                    .await
+                    .map_err(store_unavailable)?
+                    .map_ok(Vec::from)
+                    .try_concat()
+                    .await;
+                chunks.map_err(store_unavailable)?
             }
         };
         let mut json = Vec::new();
@@ -223,6 +245,11 @@ fn pack(items: &impl Serialize) -> io::Result<Vec<u8>> {
 
 pub fn unreadable() -> Error {
     Error::internal("could not read the stored data of a change to znodes")
+}
+
+fn store_unavailable(error: impl std::error::Error + Send + Sync + 'static) -> Error {
+    Error::new(AppError::BackupStoreUnavailable, "could not use the backup store")
+        .with_source(error)
 }
 
 pub fn lease_lost() -> Error {
