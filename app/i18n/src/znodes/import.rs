@@ -12,7 +12,7 @@ pub struct ZnodeImportMessages {
     pub options: &'static str,
     pub file: &'static str,
     /// Takes the maximum unpacked size in bytes, if there is one.
-    pub file_hint: fn(Option<u64>) -> String,
+    pub file_hint: fn(u64) -> String,
     /// Replaces that hint once a file has been uploaded.
     pub file_kept: &'static str,
     pub uploading: &'static str,

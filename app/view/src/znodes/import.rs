@@ -16,8 +16,8 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ImportPage {
     pub ensemble: EnsembleName,
-    /// The maximum size of a file, unpacked, if there is one.
-    pub max_bytes: Option<u64>,
+    /// The size of the largest file, unpacked.
+    pub max_bytes: u64,
     /// The input, with the upload that holds its znodes.
     pub query: BringBackQuery,
     /// Set once there is an upload, unless there is a `problem`.

@@ -115,9 +115,9 @@ pub struct ImportDifferences {
 }
 
 impl ZnodeService {
-    /// Returns the size of the largest file that the caller can import, if there is a limit. Fails
+    /// Returns the size of the largest file that the caller can import. Fails
     /// without the permission to write znodes.
-    pub fn import_limit(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Option<u64>> {
+    pub fn import_limit(&self, cx: &RequestContext, name: &EnsembleName) -> Result<u64> {
         cx.authorize(Verb::ZnodeWrite, name)?;
         self.lookup.status_of(name)?;
         Ok(self.max_upload_bytes(name))

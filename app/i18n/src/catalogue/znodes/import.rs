@@ -40,10 +40,7 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     options: text!("Options", "选项"),
     file: text!("Exported file", "导出的文件"),
     file_hint: |max| {
-        let limit = match max {
-            Some(max) => message!("of at most {} unpacked", "解压后最多 {}", bytes(max)),
-            None => message!("of any size", "不限大小"),
-        };
+        let limit = message!("of at most {} unpacked", "解压后最多 {}", bytes(max));
         message!(
             "An export or backup of Menagerie (JSON lines) {limit}, or one of ZooNavigator, \
              zk-shell or zkui of at most 2 MB. For a larger one of those, or a folder, use \

@@ -154,3 +154,34 @@ impl Change {
 pub fn checksum(data: Option<&[u8]>) -> u32 {
     data.map_or(u32::MAX, crc32fast::hash)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::znodes::job::run::Progress;
+
+    #[test]
+    fn stored_undo_is_read() {
+        let stored = r#"[
+            {"index": 0, "write": {"delete": {"path": "/a", "version": 0}}, "checksum": 3904355907},
+            {"index": 7, "write": {"create": {"path": "/b", "data": "YQ==", "acl": [],
+                "mode": "persistent", "ttl_s": null, "sequence": 40, "final_version": 3}}}
+        ]"#;
+        let [created, deleted]: [UndoEntry; 2] = serde_json::from_str(stored).unwrap();
+        assert_eq!(created.reversal.checksum, Some(checksum(Some(b"a"))));
+        assert_eq!(deleted.index, 7);
+        assert_eq!(deleted.reversal.write.data(), Some(&b"a"[..]));
+        assert_eq!(deleted.reversal.write.final_version(), Some(3));
+    }
+
+    #[test]
+    fn stored_progress_has_what_an_undo_needs() {
+        let stored = r#"{"write_parts": 3, "undo_parts": 2, "applied_parts": 1, "applied": 5000,
+            "sent": 10000, "moved": {"from": "/a", "to": "/b"}, "result_path": "/b"}"#;
+        let progress: Progress = serde_json::from_str(stored).unwrap();
+        assert_eq!((progress.write_parts, progress.undo_parts, progress.applied_parts), (3, 2, 1));
+        assert_eq!((progress.applied, progress.sent), (5_000, 10_000));
+        assert_eq!(progress.moved.unwrap().from.as_str(), "/a");
+        assert_eq!(progress.result_path.unwrap().as_str(), "/b");
+    }
+}

@@ -26,7 +26,11 @@ use menagerie_model::{
 };
 use menagerie_store::{PartKind, Spool};
 use serde::{Deserialize, Serialize};
-use tokio::{io::AsyncWriteExt, sync::mpsc, task::spawn_blocking};
+use tokio::{
+    io::AsyncWriteExt,
+    sync::{Semaphore, mpsc},
+    task::spawn_blocking,
+};
 use tokio_util::io::SyncIoBridge;
 use uuid::Uuid;
 
@@ -39,7 +43,8 @@ use crate::{
     znodes::{Record, ZnodeService, invalid},
 };
 
-/// The limit on an upload that Postgres has to hold. The backup store takes any size.
+/// The limits on an upload, unpacked.
+const MAX_BYTES_IN_STORE: u64 = 100_000_000_000;
 const MAX_BYTES_IN_DATABASE: u64 = 4_000_000_000;
 /// A file of another kind than JSON lines is held in memory.
 const MAX_DOCUMENT_BYTES: usize = 2_000_000;
@@ -47,6 +52,9 @@ const MAX_LINE_BYTES: usize = 2 * MAX_DATA_BYTES;
 const KEPT_PER_ACCOUNT: u32 = 8;
 const MAX_LISTED_SKIPPED: usize = 10;
 const PIPE_BYTES: usize = 256 << 10;
+
+/// Each upload takes a thread and a few parts of memory. Further ones wait.
+static UPLOADS: Semaphore = Semaphore::const_new(16);
 
 /// Znodes that wait to be imported. Only the account that has uploaded them can use them.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -70,9 +78,9 @@ pub(crate) enum Origin {
 }
 
 impl ZnodeService {
-    /// Returns the size of the largest file that can be uploaded, unpacked, if there is a limit.
-    pub(in crate::znodes) fn max_upload_bytes(&self, name: &EnsembleName) -> Option<u64> {
-        (!self.may_use_store(name)).then_some(MAX_BYTES_IN_DATABASE)
+    /// Returns the size of the largest file that can be uploaded, unpacked.
+    pub(in crate::znodes) fn max_upload_bytes(&self, name: &EnsembleName) -> u64 {
+        if self.may_use_store(name) { MAX_BYTES_IN_STORE } else { MAX_BYTES_IN_DATABASE }
     }
 
     /// Checks a file of any supported kind while it arrives, and stores its znodes for a day. `to`
@@ -86,7 +94,8 @@ impl ZnodeService {
         to: Option<ZnodePath>,
     ) -> Result<Upload> {
         cx.authorize(Verb::ZnodeWrite, name)?;
-        let total = self.max_upload_bytes(name).unwrap_or(u64::MAX);
+        let total = self.max_upload_bytes(name);
+        let _permit = UPLOADS.acquire().await;
         let limits = Limits { line: MAX_LINE_BYTES, in_memory: MAX_DOCUMENT_BYTES, total };
         let (mut pipe, source) = tokio::io::duplex(PIPE_BYTES);
         let (sender, mut receiver) = mpsc::channel(1);
@@ -160,7 +169,7 @@ impl ZnodeService {
         mut records: BoxStream<'_, Result<Vec<Record>>>,
         origin: Origin,
         to: Option<&ZnodePath>,
-        max_bytes: Option<u64>,
+        max: u64,
     ) -> Result<Upload> {
         let mut parts = PartWriter::new(target, PartKind::Records);
         let mut upload: Option<Upload> = None;
@@ -187,9 +196,7 @@ impl ZnodeService {
                 }
                 let bytes = record.size();
                 total_bytes += bytes as u64;
-                if let Some(max) = max_bytes
-                    && total_bytes > max
-                {
+                if total_bytes > max {
                     return Err(invalid_file(ZnodeInputError::File(ImportFileError::TooLarge {
                         max,
                     })));
