@@ -1,6 +1,7 @@
 use menagerie_model::{
     EnsembleStatus, Timestamp,
     actions::ActionKind,
+    error::AppError,
     operations::{
         Condition, ControlRequest, FailureReason, Operation, OperationRow, OperationState, Stall,
         StepCount, StepState,
@@ -505,6 +506,10 @@ fn failure(failure: &FailureReason) -> String {
         }
         FailureReason::PodNotAsWritten { pod, actual } => {
             message!("{pod} has unexpected values: {actual}.", "{pod} 的值与写入的不同：{actual}。")
+        }
+        // Its advice says that nothing was changed, which is false once a step has written.
+        FailureReason::DataRefused { error: Some(error) } if **error == AppError::CannotRecord => {
+            (PROBLEMS.describe)(error).message
         }
         FailureReason::DataRefused { error: Some(error) } => {
             let text = (PROBLEMS.describe)(error);
