@@ -9,7 +9,10 @@ use menagerie_model::{
     alerts::notice::NoticeKind,
     error::AppError,
     plan::{GuardFact, Plan},
-    requests::{Cause, ChangeRequest, Subject, direct_change::DirectChange},
+    requests::{
+        Cause, ChangeRequest, Subject,
+        direct_change::{DirectChange, Effect},
+    },
     self_service::request_state::RequestState,
     timestamp::MINUTE,
 };
@@ -173,7 +176,7 @@ impl RequestService {
     async fn start_request(&self, mut stored: StoredRequest, review: Review) -> Result<()> {
         let now = self.clock.now();
         stored.end(RequestState::Started, None, now);
-        let events = vec![event::by_server(&stored.request, NoticeKind::Started, now)];
+        let mut events = vec![event::by_server(&stored.request, NoticeKind::Started, now)];
         if let Some(plan) = review.plan {
             let reason = stored.request.reason.clone();
             let options = BeginOptions {
@@ -188,6 +191,12 @@ impl RequestService {
                 self.plan_direct_change(&review.requester, stored.id, &change, Purpose::Start);
             if let Some(mut planned) = Box::pin(planned).await? {
                 let reason = stored.request.reason.clone();
+                // A restore's request is done once the restore has begun. That also erases its
+                // substitute ACL.
+                if matches!(change.effect, Effect::Restore { .. }) {
+                    stored.end(RequestState::Done, None, now);
+                    events.push(event::by_server(&stored.request, NoticeKind::Done, now));
+                }
                 planned.options.request = Some(stored);
                 planned.options.events.extend(events);
                 let started =

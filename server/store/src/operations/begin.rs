@@ -1,6 +1,9 @@
 //! Creates an operation and its audit row in one transaction, so that no operation runs unaudited.
 
-use menagerie_model::{OperationId, actions::intent::Intent, operations::StepRecord, plan::Plan};
+use menagerie_model::{
+    OperationId, actions::intent::Intent, operations::StepRecord, plan::Plan,
+    self_service::request_state::RequestState,
+};
 use sqlx::{
     PgConnection,
     types::{Json, Uuid},
@@ -84,7 +87,10 @@ impl Store {
             };
             return Ok(InsertOutcome::busy(other));
         }
-        if let Some(stored) = stored.filter(|stored| stored.request.subject.bulk().is_none()) {
+        if let Some(stored) = stored
+            && stored.request.state == RequestState::Started
+            && stored.request.subject.bulk().is_none()
+        {
             sqlx::query!("update change_request set operation = $2 where id = $1", stored.id, id)
                 .execute(&mut *tx)
                 .await?;

@@ -649,8 +649,8 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
             .contains("#platform")
     );
     team.set_rules(&[(PolicyAction::ZnodeWrite, Rule::Forbidden)]).await;
-    let request =
-        team.file(&format!("{url}/restores"), &json!({"into": name, "reason": "x"})).await;
+    let body = json!({"into": name, "substituteAcl": ["sasl:kafka:cdrwa"], "reason": "x"});
+    let request = team.file(&format!("{url}/restores"), &body).await;
     // Retention keeps one backup by now, besides the one that the request needs.
     create(&client, "/later").await;
     back_up(4).await;
@@ -658,6 +658,7 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
     assert_eq!(client.check_stat("/app").await.unwrap(), None);
     team.approve(&request).await;
     team.expect_end(&request, "done").await;
+    assert_eq!(team.count("select count(*) from request_payload").await, 0);
     team.server
         .wait_until("the znode is back", async || client.get_data("/app").await.is_ok())
         .await;
