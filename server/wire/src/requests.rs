@@ -196,7 +196,8 @@ impl From<model::Cause> for RequestCause {
 pub struct RequestPreview {
     /// The fresh plan of an operation. A change of znodes that runs as one has it too.
     pub plan: Option<Plan>,
-    /// The writes of a change that isn't an operation.
+    /// The writes of a change that isn't an operation. A portable restore, a move and a tenant's
+    /// change have it beside their plan.
     pub change: Option<DirectPreview>,
     /// The fresh plans of a bulk change.
     pub bulk: Option<BulkPlan>,
@@ -227,7 +228,12 @@ impl From<RequestPage> for RequestPreview {
             actions: page.abilities.actions,
         };
         match page.preview {
-            Some(Preview::Plan(plan)) => preview.plan = Some((*plan).into()),
+            Some(Preview::Plan(plan)) => {
+                if let model::Subject::Direct(change) = page.request.subject {
+                    preview.change = DirectPreview::from_plan(change, &plan);
+                }
+                preview.plan = Some((*plan).into());
+            }
             Some(Preview::Direct(change)) => preview.change = Some((*change).into()),
             Some(Preview::Unavailable(cause)) => preview.unavailable = Some(cause.into()),
             Some(Preview::Bulk(plan)) => preview.bulk = Some((*plan).into()),

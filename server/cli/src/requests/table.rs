@@ -115,7 +115,9 @@ pub fn preview(id: &str, preview: &RequestPreview) -> String {
         let lines: Vec<String> = write.diff.iter().map(|line| escape_controls(line)).collect();
         paragraphs.push(format!("{}\n{}", write.object, lines.join("\n")));
     }
-    paragraphs.extend(preview.change.as_ref().map(ToString::to_string));
+    if preview.plan.is_none() {
+        paragraphs.extend(preview.change.as_ref().map(ToString::to_string));
+    }
     paragraphs.extend(
         preview
             .unavailable

@@ -651,6 +651,11 @@ async fn backups_follow_their_schedule_and_restore_after_approval() {
     team.set_rules(&[(PolicyAction::ZnodeWrite, Rule::Forbidden)]).await;
     let body = json!({"into": name, "substituteAcl": ["sasl:kafka:cdrwa"], "reason": "x"});
     let request = team.file(&format!("{url}/restores"), &body).await;
+    let preview = team.requester.get(&format!("{request}/preview")).await.1;
+    let change = &preview["change"];
+    assert!(preview["plan"].is_object() && change["backupZnodes"].is_u64(), "{preview}");
+    assert_eq!(change["backupOf"], json!(name));
+    assert_eq!(change["substituteAcl"], body["substituteAcl"]);
     // Retention keeps one backup by now, besides the one that the request needs.
     create(&client, "/later").await;
     back_up(4).await;

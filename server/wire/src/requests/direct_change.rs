@@ -3,7 +3,9 @@
 use std::fmt;
 
 use menagerie_model::{
+    actions::data::{DataFact, restores::BackupFact},
     audit::AuditAction,
+    plan::{GuardFact, Plan},
     requests::direct_change::{self, Effect},
     tenants::TenantChange,
     znodes::{
@@ -114,12 +116,33 @@ pub struct DirectPreview {
     /// The reason why the writes couldn't be undone.
     #[schema(value_type = Option<String>)]
     pub no_undo: Option<NoUndo>,
-    /// Always null: the preview of a restore is a plan, which names its backup.
+    /// The ensemble whose backup is restored.
     pub backup_of: Option<String>,
-    /// Always null.
+    /// The number of znodes in that backup.
     pub backup_znodes: Option<u64>,
-    /// Always empty.
+    /// The entries that replace the backup's hidden digests.
     pub substitute_acl: Vec<String>,
+}
+
+impl DirectPreview {
+    /// Describes a change that runs as an operation. Returns `None` for one of znodes, whose plan
+    /// has no writes to list.
+    pub(crate) fn from_plan(change: direct_change::DirectChange, plan: &Plan) -> Option<Self> {
+        if matches!(change.effect, Effect::Znodes(_)) {
+            return None;
+        }
+        let mut preview = Self::from(view::DirectPreview::new(change));
+        for guard in &plan.guards {
+            let GuardFact::Data(DataFact::Restore(fact)) = &guard.fact else { continue };
+            match fact {
+                BackupFact::Source { source, .. } => preview.backup_of = Some(source.to_string()),
+                BackupFact::Size { znodes } => preview.backup_znodes = Some(*znodes),
+                BackupFact::SubstituteAcl { entries } => preview.substitute_acl.clone_from(entries),
+                BackupFact::Target { .. } => {}
+            }
+        }
+        Some(preview)
+    }
 }
 
 impl From<view::DirectPreview> for DirectPreview {
