@@ -10,7 +10,7 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleKind, EnsembleStatus, Health, Verb,
-    actions::data::{DataFact, restores::BackupFact},
+    actions::data::{DataFact, moves::MovePlanFact, restores::BackupFact},
     error::AppError,
     plan::GuardFact,
     requests::direct_change::ZnodeEffect,
@@ -46,15 +46,10 @@ impl RequestService {
             if !cx.rights().may(Verb::ZnodeRead, &change.ensemble) {
                 hide_client_names(&mut planned.plan);
             }
-            if let Effect::Restore { source, .. } = &change.effect
+            if let Effect::Restore { source, .. } | Effect::Move { source, .. } = &change.effect
                 && !cx.rights().may(Verb::View, source)
             {
-                planned.plan.guards.retain(|guard| {
-                    !matches!(
-                        guard.fact,
-                        GuardFact::Data(DataFact::Restore(BackupFact::Size { .. }))
-                    )
-                });
+                planned.plan.guards.retain(|guard| !describes_source(&guard.fact));
             }
             return Ok(Preview::Plan(Box::new(planned.plan)));
         }
@@ -279,6 +274,16 @@ impl RequestService {
         };
         if is_unchanged { Ok(()) } else { Err(error(AppError::PlanOutdated)) }
     }
+}
+
+/// Returns whether a fact tells more of the source of a restore or a move than its name.
+const fn describes_source(fact: &GuardFact) -> bool {
+    matches!(
+        fact,
+        GuardFact::Data(
+            DataFact::Restore(BackupFact::Size { .. }) | DataFact::Move(MovePlanFact::Check(_))
+        )
+    )
 }
 
 /// Holds back an unattended package update while a voter is down, because the operator restarts
