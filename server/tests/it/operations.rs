@@ -505,3 +505,18 @@ async fn aborted_recreation_in_a_removed_cluster_is_leased_after_a_day() {
         assert_eq!(leased.is_some(), is_leased, "{wish:?} after {hours} hours");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn superseding_an_operation_does_not_wait_for_a_row_that_refers_to_it() {
+    let db = TestDatabase::new().await;
+    let earlier = begin(&db.store, &orders(), Intent::RESTART).await.unwrap();
+    let lock = sqlx::query("update operation set locked_host = $1, locked_subtrees = '{/app/}'");
+    lock.bind(orders().to_string()).execute(&db.pool).await.unwrap();
+    // The check of a foreign key takes this lock.
+    let mut referring = db.pool.begin().await.unwrap();
+    sqlx::query("select id from operation for key share").execute(&mut *referring).await.unwrap();
+
+    begin(&db.store, &orders(), Intent::Delete { volumes: true }).await.unwrap();
+
+    assert_eq!(find(&db.store, &earlier).await.row.state, OperationState::Failed);
+}

@@ -79,6 +79,8 @@ impl Subtrees {
         }
         // A tenant whose shared ensemble is gone has no subtrees, and replaces its own operations.
         let orphan = self.replaces_for.as_deref().filter(|_| self.prefixes.is_empty());
+        // `for update` would deadlock with an audit row that refers to one of them, because its
+        // writer holds the audit's lock.
         let overlapping = sqlx::query!(
             r#"select id, not exists (
                    select from unnest(locked_subtrees) as held
@@ -90,7 +92,7 @@ impl Subtrees {
                    or exists (
                      select from unnest(locked_subtrees) as held, unnest($2::text[]) as wanted
                      where starts_with(held, wanted) or starts_with(wanted, held)))
-               order by id for update"#,
+               order by id for no key update"#,
             self.host,
             &self.prefixes,
             parent.and_then(parse_uuid),
