@@ -67,7 +67,8 @@ impl TenantService {
                 kind @ AppError::TenantBlocked { .. } => kind,
                 _ => AppError::TenantBlocked { blocker: TenantBlocker::StepFails { failure } },
             };
-            let delay = if step == TenantStep::Save { BACKUP_RETRY_DELAY } else { RETRY_DELAY };
+            let delay =
+                if failure == TenantFailure::Backup { BACKUP_RETRY_DELAY } else { RETRY_DELAY };
             StepError::Wait { delay, cause: Some(Box::new(cause)) }
         })
     }
@@ -302,6 +303,12 @@ fn to_failure(step: TenantStep, error: &Error) -> TenantFailure {
             TenantFailure::PathTaken
         }
         (TenantStep::WriteSecret | TenantStep::DeleteSecret, _) => TenantFailure::Secret,
+        // An election must not hold up a deletion for as long as a failed backup does.
+        (
+            TenantStep::Save,
+            AppError::EnsembleUnreachable { .. }
+            | AppError::TenantBlocked { blocker: TenantBlocker::NotShared },
+        ) => TenantFailure::Znodes,
         (TenantStep::Save, _) => TenantFailure::Backup,
         _ => TenantFailure::Znodes,
     }
