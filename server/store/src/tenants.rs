@@ -129,6 +129,15 @@ impl Store {
         self.write_tenant(lease, query).await
     }
 
+    /// Notes that the backup of an earlier deletion may lack writes.
+    pub async fn mark_tenant_unsaved(&self, lease: &Leaseholder) -> Result<bool> {
+        let query = sqlx::query!(
+            "update tenant set is_saved = false where operation = $1",
+            parse_uuid(&lease.operation),
+        );
+        self.write_tenant(lease, query).await
+    }
+
     pub async fn set_tenant_failure(
         &self,
         lease: &Leaseholder,
@@ -165,7 +174,8 @@ impl Store {
         let query = sqlx::query!(
             "update tenant
              set operation = null, stage = case when $2 then 'ready' else stage end,
-               failure = case when not $2 then 'aborted' end, quota_znodes = $3, quota_bytes = $4
+               failure = case when not $2 then 'aborted' end, quota_znodes = $3, quota_bytes = $4,
+               is_saved = is_saved and not $2
              where operation = $1",
             parse_uuid(&lease.operation),
             is_ready,

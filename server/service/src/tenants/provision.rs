@@ -112,9 +112,17 @@ impl TenantService {
             {
                 Ok(())
             }
-            // A second backup would lack what has been deleted since the first.
-            TenantStep::Save if stored.is_saved || !stored.owns_znodes => Ok(()),
+            TenantStep::Save if !stored.owns_znodes => Ok(()),
             TenantStep::Save => {
+                if stored.is_saved {
+                    // A second backup would lack what has been deleted since the first.
+                    if !self.may_have_unsaved_writes(work, tenant).await? {
+                        return Ok(());
+                    }
+                    if !self.store.mark_tenant_unsaved(&work.lease).await? {
+                        return Err(blocked(TenantBlocker::WrongStage));
+                    }
+                }
                 let tree = self.open_host(tenant).await?;
                 self.freeze_and_save(&tree, tenant).await?;
                 self.advance(work).await
@@ -122,6 +130,15 @@ impl TenantService {
             TenantStep::DeleteZnodes | TenantStep::Revoke => self.remove_znodes(work, stored).await,
             TenantStep::DeleteSecret => self.delete_secret(tenant).await,
         }
+    }
+
+    /// Returns whether a restore of the shared ensemble has let the clients back in since an
+    /// aborted deletion saved the znodes. One that Menagerie resumes follows its restore at once.
+    async fn may_have_unsaved_writes(&self, work: &Work, tenant: &Tenant) -> Result<bool> {
+        if self.store.operation_requester(&work.lease.operation).await?.is_none() {
+            return Ok(false);
+        }
+        self.open_host(tenant).await?.admits_clients(&tenant.chroot).await
     }
 
     pub(super) fn is_host_gone(&self, tenant: &Tenant) -> bool {

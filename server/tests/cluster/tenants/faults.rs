@@ -78,6 +78,19 @@ async fn deletion_whose_backup_fails_keeps_the_znodes_and_closes_the_backups_to_
     })
     .await;
     put(&client, "/later", "").await;
+
+    // This is what remains if a deletion is aborted after its backup, and the ensemble is restored.
+    let aborted = "update tenant set stage = 'deleting', is_saved = true, failure = 'aborted'";
+    sqlx::query(aborted).execute(&fixture.database.pool).await.unwrap();
+    fixture
+        .admin
+        .post(&format!("/ensembles/{cart}/tenant/delete"), &json!({"reason": "a test"}))
+        .await;
+    wait_until("the tenant is gone", 60, async || {
+        fixture.get(&cart).await["kind"] == "no_ensemble"
+    })
+    .await;
+    assert!(fixture.read_backup(&cart).contains("\"/later\""));
 }
 
 #[tokio::test(flavor = "multi_thread")]

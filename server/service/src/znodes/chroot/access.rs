@@ -9,7 +9,7 @@ use menagerie_model::{
 use menagerie_zookeeper::znodes::{Walk, Write, quota};
 use zookeeper_client::Error as Cause;
 
-use super::{ANY_VERSION, SharedTree, ZnodeAcl, join_limited, read_acls};
+use super::{ANY_VERSION, SharedTree, ZnodeAcl, closed_acl, join_limited, read_acls};
 use crate::boxed;
 
 /// Clients can create znodes during a pass, which the next one finds.
@@ -35,6 +35,12 @@ impl SharedTree {
     #[boxed]
     pub async fn is_frozen(&self, chroot: &ZnodePath) -> Result<bool> {
         Ok(self.acl(chroot).await?.is_some_and(|acl| acl.iter().any(is_frozen)))
+    }
+
+    /// Returns whether a chroot exists, and is neither frozen nor closed for its deletion.
+    pub(crate) async fn admits_clients(&self, chroot: &ZnodePath) -> Result<bool> {
+        let acl = self.acl(chroot).await?;
+        Ok(acl.is_some_and(|acl| acl != closed_acl() && !acl.iter().any(is_frozen)))
     }
 
     /// Undoes a whole or partial freeze. The root comes last, so that it still counts as frozen
