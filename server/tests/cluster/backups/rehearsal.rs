@@ -251,10 +251,12 @@ async fn rehearsal_whose_pause_lasts_is_aborted_and_leaves_nothing() {
     let fixture = Fixture::new(1).await;
     let (services, name) = (fixture.services(), fixture.name());
     back_up(&fixture.server, &name).await;
-    let id = services.rehearsals().rehearse(&admin(), &name, "").await.unwrap().own_operation;
-    let id = id.unwrap();
+    fixture.server.sign_in().await;
+    let client = api_client(&fixture.server, "admin", "test").await;
+    assert_eq!(client.post(&format!("/ensembles/{name}/rehearsals"), &json!({})).await.0, 201);
     let begun =
         fixture.wait_for_rehearsal("it creates", |rehearsal| rehearsal.operation.is_some()).await;
+    let id = begun.own_operation.unwrap();
     services.operations().control_operation(&admin(), &id, ControlRequest::Pause).await.unwrap();
     wait_for_state(services, &id, 60, |operation: &Operation| {
         operation.row.state == OperationState::Paused
