@@ -1,7 +1,8 @@
-//! Compares two znode trees. Both are walked in the same order, so each is read once and neither is
-//! held in memory.
+//! Lists what differs between two znode trees, and copies the znodes that a user selects.
 
-use std::{cmp::Ordering, time::Duration};
+mod cursor;
+
+use std::time::Duration;
 
 use menagerie_core::{
     context::RequestContext,
@@ -14,12 +15,10 @@ use menagerie_model::{
     znodes::{ZnodePath, change::ZnodeBlocker, cmp_walk_order, versions::kept_version},
 };
 use menagerie_view::znodes::compare::{ComparePage, CompareQuery, Difference};
-use menagerie_zookeeper::{
-    session::Session,
-    znodes::{Step, Walk},
-};
+use menagerie_zookeeper::znodes::Step;
 use tokio::time::Instant;
 
+pub(crate) use self::cursor::{Cursor, Pair, next_pair};
 use super::{
     ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes,
     change::blocked, is_client_znode, is_digest_hidden, mask_digests, parse_cursor, parse_path,
@@ -33,15 +32,6 @@ pub(crate) const MAX_ROWS: usize = 200;
 /// The maximum number of ensembles offered for comparison.
 const MAX_ENSEMBLE_CHOICES: usize = 500;
 const MAX_COPIED_BYTES: usize = 16 << 20;
-
-/// The position of a comparison in one of its two trees.
-struct TreeCursor {
-    session: Session,
-    root: ZnodePath,
-    walk: Walk,
-    /// The next znode of the walk, with its path relative to `root`.
-    next: Option<(String, Step)>,
-}
 
 impl ZnodeService {
     /// Returns the next page of a comparison. Ignores ephemeral znodes and ACLs.
@@ -79,9 +69,13 @@ impl ZnodeService {
         if *name == target_name && path == target_path {
             return Ok(page);
         }
-        let source = self.open_cursor(cx, name, &path, &query.after).await?;
-        let target = self.open_cursor(cx, &target_name, &target_path, &query.after).await?;
-        compare_page(source, target, page).await.map_err(|error| error.into_error(name, &path))
+        let last = parse_last(&path, &query.after)?;
+        let target_last = parse_last(&target_path, &query.after)?;
+        let session = self.require_session(cx, name, &path).await?;
+        let source = Cursor::open(name, &session, &path, last, is_selected).await?;
+        let other = self.require_session(cx, &target_name, &target_path).await?;
+        let target = Cursor::open(&target_name, &other, &target_path, target_last, is_selected);
+        compare_page(source, target.await?, page).await
     }
 
     fn readable_ensembles(&self, cx: &RequestContext) -> Vec<String> {
@@ -156,56 +150,6 @@ impl ZnodeService {
         )
         .await
     }
-
-    async fn open_cursor(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        root: &ZnodePath,
-        after: &str,
-    ) -> Result<TreeCursor> {
-        let last =
-            if after.is_empty() { None } else { Some(parse_cursor(root.child(after).as_str())?) };
-        let session = self.require_session(cx, name, root).await?;
-        let walk = Walk::resume(&session, root, last.as_ref())
-            .await
-            .map_err(|error| ZnodeAccessError::from(error).into_error(name, root))?;
-        let mut tree = TreeCursor { session, root: root.clone(), walk, next: None };
-        tree.advance().await.map_err(|error| error.into_error(name, root))?;
-        Ok(tree)
-    }
-}
-
-impl TreeCursor {
-    fn relative_to_root(&self, path: &ZnodePath) -> String {
-        path.as_str()
-            .strip_prefix(self.root.as_str())
-            .unwrap_or_default()
-            .trim_start_matches('/')
-            .to_owned()
-    }
-
-    /// Returns the pending znode and reads ahead to the next one.
-    async fn advance(&mut self) -> Result<Option<(String, Step)>, ZnodeAccessError> {
-        let entry = self.next.take();
-        while let Some(step) = self.walk.next(&self.session).await? {
-            if is_compared(&self.root, &step) {
-                self.next = Some((self.relative_to_root(step.path()), step));
-                break;
-            }
-        }
-        Ok(entry)
-    }
-
-    /// Skips the descendants of the znode that `advance` just returned.
-    async fn skip_descendants(&mut self, relative_path: &str) -> Result<(), ZnodeAccessError> {
-        let prefix =
-            if relative_path.is_empty() { String::new() } else { format!("{relative_path}/") };
-        while self.next.as_ref().is_some_and(|(next, _)| next.starts_with(&prefix)) {
-            self.advance().await?;
-        }
-        Ok(())
-    }
 }
 
 /// Returns whether a znode takes part in a comparison. Ephemeral znodes always differ, so they
@@ -222,46 +166,28 @@ pub(crate) fn is_selected(root: &ZnodePath, path: &ZnodePath) -> bool {
 }
 
 async fn compare_page(
-    mut source: TreeCursor,
-    mut target: TreeCursor,
+    mut source: Cursor<'_>,
+    mut target: Cursor<'_>,
     mut page: ComparePage,
-) -> Result<ComparePage, ZnodeAccessError> {
+) -> Result<ComparePage> {
     let deadline = Instant::now() + PAGE_TIME_LIMIT;
     // If an ACL has closed a branch since the previous page, the rest of that branch would look
     // missing on that side.
-    let denied = [&source, &target]
-        .into_iter()
-        .filter_map(|tree| Some(tree.relative_to_root(tree.walk.denied_ancestor.as_ref()?)));
+    let denied = source.denied_ancestor().into_iter().chain(target.denied_ancestor());
     if let Some(highest) = denied.min_by_key(String::len) {
         page.denied += 1;
-        tokio::try_join!(source.skip_descendants(&highest), target.skip_descendants(&highest))?;
+        tokio::try_join!(source.skip_below(&highest), target.skip_below(&highest))?;
     }
-    loop {
-        let order = match (&source.next, &target.next) {
-            (None, None) => return Ok(page),
-            (Some(_), None) => Ordering::Less,
-            (None, Some(_)) => Ordering::Greater,
-            (Some((left, _)), Some((right, _))) => cmp_walk_order(left, right),
-        };
-        let left = if order.is_le() { source.advance().await? } else { None };
-        let right = if order.is_ge() { target.advance().await? } else { None };
-        let Some(relative_path) =
-            left.as_ref().or(right.as_ref()).map(|(relative_path, _)| relative_path.clone())
-        else {
-            continue;
-        };
-        if left.iter().chain(&right).any(|(_, step)| matches!(step, Step::Denied(_))) {
+    while let Some(pair) = next_pair(&mut source, &mut target).await? {
+        let Pair { relative_path, source: left, target: right } = pair;
+        if left.iter().chain(&right).any(|step| matches!(step, Step::Denied(_))) {
             page.denied += 1;
-            tokio::try_join!(
-                source.skip_descendants(&relative_path),
-                target.skip_descendants(&relative_path)
-            )?;
+            tokio::try_join!(source.skip_below(&relative_path), target.skip_below(&relative_path))?;
             continue;
         }
         page.read += 1;
-        let [left, right] = [left, right].map(|entry| {
-            if let Some((_, Step::Found(znode))) = entry { Some(znode.data) } else { None }
-        });
+        let [left, right] = [left, right]
+            .map(|step| if let Some(Step::Found(znode)) = step { Some(znode.data) } else { None });
         if left != right {
             let bytes = |side: Option<Option<Vec<u8>>>| {
                 side.map(|data| data.map_or(0, |bytes| bytes.len() as u64))
@@ -278,6 +204,12 @@ async fn compare_page(
             return Ok(ComparePage { next: Some(relative_path), ..page });
         }
     }
+    Ok(page)
+}
+
+/// Returns the znode of a tree at which the previous page ended.
+fn parse_last(root: &ZnodePath, after: &str) -> Result<Option<ZnodePath>> {
+    if after.is_empty() { Ok(None) } else { parse_cursor(root.child(after).as_str()).map(Some) }
 }
 
 fn parse_query(

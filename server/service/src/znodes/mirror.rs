@@ -27,7 +27,7 @@ use menagerie_model::{
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{Counter, Created, ReadError, Step, Walk, WalkEntry, Write, WriteError, quota},
+    znodes::{Counter, Created, ReadError, Step, WalkEntry, Write, WriteError, quota},
 };
 use sha2::{Digest, Sha256};
 use tokio::sync::mpsc;
@@ -38,7 +38,7 @@ pub(crate) use self::{
     diff::{Changes, Differences},
     known_acls::{Checksums, KnownAcls},
 };
-use super::{ZnodeAccessError, ZnodeService, is_client_znode};
+use super::{ZnodeAccessError, ZnodeService, compare::Cursor, is_client_znode};
 use crate::boxed;
 
 /// What one step of a counter adds to the transaction log, beside twice its parent's path: a
@@ -158,7 +158,7 @@ impl Tree {
         };
         let (mut all, mut without_containers) = (Sha256::new(), Sha256::new());
         let mut walk = self.start_walk().await?;
-        while let Some(WalkEntry { path, stat, .. }) = self.next_znode(&mut walk).await? {
+        while let Some(WalkEntry { path, stat, .. }) = self.to_entry(walk.take().await?)? {
             hash_znode(&mut all, &path, &stat);
             if !may_be_container(&stat) {
                 hash_znode(&mut without_containers, &path, &stat);
@@ -229,32 +229,29 @@ impl Tree {
         Ok(diff.differences)
     }
 
-    async fn start_walk(&self) -> Result<Walk> {
+    /// Walks the persistent znodes of clients, and those of quotas.
+    async fn start_walk(&self) -> Result<Cursor<'_>> {
         self.session.sync().await.map_err(|error| to_error(&self.name, error))?;
-        Ok(Walk::new(&ZnodePath::root()))
+        Cursor::open(&self.name, &self.session, &ZnodePath::root(), None, is_mirrored).await
     }
 
-    /// Returns the next persistent znode of a client, or of a quota.
-    async fn next_znode(&self, walk: &mut Walk) -> Result<Option<WalkEntry>> {
-        while let Some(step) =
-            walk.next(&self.session).await.map_err(|error| to_error(&self.name, error))?
-        {
-            match step {
-                _ if !is_client_znode(step.path()) && !is_quota(step.path()) => {}
-                Step::Denied(path) => {
-                    return Err(to_error(&self.name, ZnodeAccessError::Denied(path)));
-                }
-                Step::Found(znode) if znode.stat.is_ephemeral() => {}
-                Step::Found(znode)
-                    if quota::is_record(&znode.path) && !quota::is_limits_record(&znode.path) =>
-                {
-                    return Ok(Some(WalkEntry { data: Some(NO_USAGE.into()), ..znode }));
-                }
-                Step::Found(znode) => return Ok(Some(znode)),
+    /// Fails if an ACL hides the znode.
+    fn to_entry(&self, step: Option<Step>) -> Result<Option<WalkEntry>> {
+        match step {
+            Some(Step::Denied(path)) => Err(to_error(&self.name, ZnodeAccessError::Denied(path))),
+            Some(Step::Found(znode))
+                if quota::is_record(&znode.path) && !quota::is_limits_record(&znode.path) =>
+            {
+                Ok(Some(WalkEntry { data: Some(NO_USAGE.into()), ..znode }))
             }
+            Some(Step::Found(znode)) => Ok(Some(znode)),
+            None => Ok(None),
         }
-        Ok(None)
     }
+}
+
+fn is_mirrored(_root: &ZnodePath, path: &ZnodePath) -> bool {
+    is_client_znode(path) || is_quota(path)
 }
 
 /// Adds the zxids of writes that were applied. Where the response had none, a znode counts if it

@@ -1,5 +1,5 @@
 //! Compares a subtree in an exact backup with the live one. Neither is held in memory, only a hash
-//! of each past path.
+//! of each past path. A backup isn't in walk order, so the two can't be read side by side.
 
 use std::{
     hash::{BuildHasher, RandomState},
@@ -18,7 +18,7 @@ use menagerie_view::{
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{ReadError, ReadOutcome, Step, Walk},
+    znodes::{ReadError, ReadOutcome, Step},
 };
 use serde_json::json;
 use tokio::sync::mpsc;
@@ -29,7 +29,7 @@ use crate::{
     boxed,
     znodes::{
         ZnodeAccessError,
-        compare::{MAX_ROWS, is_selected},
+        compare::{Cursor, MAX_ROWS, is_selected},
         parse_path,
     },
 };
@@ -106,11 +106,10 @@ impl BackupService {
             hasher: RandomState::new(),
             past_paths: Vec::new(),
         };
-        let unreadable = |error: ReadError| ZnodeAccessError::from(error).into_error(name, &root);
         let (permit, compared) = tokio::join!(read_past, comparer.compare_past(receiver));
-        compared.map_err(unreadable)?;
+        compared.map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
         let _permit = permit.map_err(read_error)?;
-        comparer.find_created(&root).await.map_err(unreadable)?;
+        comparer.find_created(name, &root).await?;
         comparer.keep_first_rows();
         Ok(comparer.comparison)
     }
@@ -140,21 +139,14 @@ impl Comparer {
         Ok(())
     }
 
-    async fn find_created(&mut self, root: &ZnodePath) -> Result<(), ReadError> {
+    async fn find_created(&mut self, name: &EnsembleName, root: &ZnodePath) -> Result<()> {
         self.past_paths.sort_unstable();
-        let mut walk = Walk::new(root);
-        loop {
-            let step = match walk.next(&self.session).await {
-                Ok(Some(step)) => step,
-                Ok(None) | Err(ReadError::NoNode) => return Ok(()),
-                Err(error) => return Err(error),
-            };
-            if !is_selected(root, step.path()) || self.has_existed(step.path()) {
-                continue;
-            }
+        let session = self.session.clone();
+        let mut live = Cursor::open(name, &session, root, None, is_selected).await?;
+        while let Some(step) = live.take().await? {
             match step {
+                _ if self.has_existed(step.path()) => {}
                 Step::Denied(_) => self.comparison.denied += 1,
-                Step::Found(znode) if znode.stat.is_ephemeral() => {}
                 Step::Found(znode) => {
                     self.comparison.created += 1;
                     self.add_row(Difference {
@@ -165,6 +157,7 @@ impl Comparer {
                 }
             }
         }
+        Ok(())
     }
 
     /// `past_paths` must be sorted.

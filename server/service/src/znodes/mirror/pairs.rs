@@ -1,20 +1,23 @@
-//! Reads two trees side by side, in walk order.
+//! Adds to the paired walk of two trees what a move needs of each znode.
 
-use std::{cmp::Ordering, collections::HashSet, mem};
+use std::collections::HashSet;
 
 use futures::{
     StreamExt, TryStreamExt,
     stream::{self, BoxStream},
 };
 use menagerie_core::error::Result;
-use menagerie_model::znodes::{Acl, Stat, ZnodePath, cmp_walk_order, versions};
-use menagerie_zookeeper::znodes::{ReadError, Walk, WalkEntry};
+use menagerie_model::znodes::{Acl, Stat, ZnodePath, versions};
+use menagerie_zookeeper::znodes::{ReadError, WalkEntry};
 
 use super::{Tree, is_quota, to_error};
-use crate::znodes::{MAX_CONCURRENT_READS, ZnodeAccessError};
+use crate::znodes::{
+    MAX_CONCURRENT_READS, ZnodeAccessError,
+    compare::{Pair, next_pair},
+};
 
 /// The znode of one path in the source and in the target.
-type Pair<T> = (Option<T>, Option<T>);
+type Znodes = (Option<Znode>, Option<Znode>);
 
 pub struct Znode {
     pub path: ZnodePath,
@@ -42,13 +45,14 @@ pub async fn read_pairs<'a>(
     source: &'a Tree,
     target: &'a Tree,
     skips_acls: &'a (dyn Fn(&Stat, &Stat) -> bool + Sync),
-) -> Result<BoxStream<'a, Result<Pair<Znode>>>> {
-    let cursors = tokio::try_join!(Cursor::open(source), Cursor::open(target))?;
+) -> Result<BoxStream<'a, Result<Znodes>>> {
+    let cursors = tokio::try_join!(source.start_walk(), target.start_walk())?;
     let entries = stream::try_unfold(cursors, |(mut source, mut target)| async move {
         Ok(next_pair(&mut source, &mut target).await?.map(|pair| (pair, (source, target))))
     });
-    let read = move |pair: Pair<WalkEntry>| async move {
-        let (mut ours, theirs) = match pair {
+    let read = move |pair: Pair| async move {
+        let entries = (source.to_entry(pair.source)?, target.to_entry(pair.target)?);
+        let (mut ours, theirs) = match entries {
             (Some(ours), Some(theirs)) if skips_acls(&ours.stat, &theirs.stat) => {
                 (Some(to_znode(ours, Vec::new())), Some(to_znode(theirs, Vec::new())))
             }
@@ -73,19 +77,6 @@ async fn keeps_version(tree: &Tree, path: &ZnodePath) -> Result<bool> {
         Err(ReadError::NoNode) => Ok(false),
         Err(error) => Err(to_error(&tree.name, error)),
     }
-}
-
-async fn next_pair(
-    source: &mut Cursor<'_>,
-    target: &mut Cursor<'_>,
-) -> Result<Option<Pair<WalkEntry>>> {
-    let order = match (&source.next, &target.next) {
-        (Some(source), Some(target)) => cmp_walk_order(source.path.as_str(), target.path.as_str()),
-        (Some(_), None) => Ordering::Less,
-        (None, Some(_)) => Ordering::Greater,
-        (None, None) => return Ok(None),
-    };
-    Ok(Some(tokio::try_join!(source.take_if(order.is_le()), target.take_if(order.is_ge()))?))
 }
 
 /// Returns `None` if the znode was deleted after the walk found it.
@@ -115,26 +106,4 @@ fn without_repetitions(mut acl: Vec<Acl>) -> Vec<Acl> {
 fn to_znode(WalkEntry { path, stat, data }: WalkEntry, acl: Vec<Acl>) -> Znode {
     let sequence = if is_quota(&path) { 0 } else { stat.next_sequence() };
     Znode { path, data, acl, stat, sequence, keeps_version: false }
-}
-
-/// The walk of one tree, and its next znode.
-struct Cursor<'a> {
-    tree: &'a Tree,
-    walk: Walk,
-    next: Option<WalkEntry>,
-}
-
-impl<'a> Cursor<'a> {
-    async fn open(tree: &'a Tree) -> Result<Self> {
-        let mut walk = tree.start_walk().await?;
-        Ok(Self { tree, next: tree.next_znode(&mut walk).await?, walk })
-    }
-
-    async fn take_if(&mut self, is_next: bool) -> Result<Option<WalkEntry>> {
-        if is_next {
-            Ok(mem::replace(&mut self.next, self.tree.next_znode(&mut self.walk).await?))
-        } else {
-            Ok(None)
-        }
-    }
 }
