@@ -4,6 +4,7 @@ mod cursor;
 
 use std::time::Duration;
 
+use futures::{StreamExt, TryStreamExt, stream};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -12,26 +13,25 @@ use menagerie_model::{
     EnsembleName, Verb,
     access::Scope,
     error::AppError,
-    znodes::{ZnodePath, change::ZnodeBlocker, cmp_walk_order, versions::kept_version},
+    znodes::{ZnodePath, cmp_walk_order, versions::kept_version},
 };
 use menagerie_view::znodes::compare::{ComparePage, CompareQuery, Difference};
-use menagerie_zookeeper::znodes::Step;
+use menagerie_zookeeper::znodes::{MAX_TRANSACTION_BYTES, Step};
 use tokio::time::Instant;
 
 pub(crate) use self::cursor::{Cursor, Pair, next_pair};
 use super::{
-    ImportOptions, ImportSummary, Record, ZnodeAccessError, ZnodeService, acl_bytes,
-    change::blocked, is_client_znode, is_digest_hidden, mask_digests, parse_cursor, parse_path,
+    ImportOptions, ImportSource, ImportSummary, MAX_CONCURRENT_READS, Origin, Outcome, Record,
+    ZnodeAccessError, ZnodeService, is_client_znode, is_digest_hidden, mask_digests, parse_cursor,
+    parse_path,
 };
 use crate::boxed;
-use crate::znodes::{ImportSource, Outcome};
 
 /// The limits for one page of a comparison: time spent and differences found.
 pub(super) const PAGE_TIME_LIMIT: Duration = Duration::from_secs(5);
 pub(crate) const MAX_ROWS: usize = 200;
 /// The maximum number of ensembles offered for comparison.
 const MAX_ENSEMBLE_CHOICES: usize = 500;
-const MAX_COPIED_BYTES: usize = 16 << 20;
 
 impl ZnodeService {
     /// Returns the next page of a comparison. Ignores ephemeral znodes and ACLs.
@@ -107,48 +107,53 @@ impl ZnodeService {
         let [mut hidden_users, hidden_in_target] = [name, &target_name]
             .map(|name| self.sessions.users_of_wider_credentials(&cx.rights(), name));
         hidden_users.retain(|user| !hidden_in_target.contains(user));
-        let mut records = Vec::new();
-        let mut bytes = 0;
+        let mut copies = Vec::new();
         for relative_path in selected {
-            let from = join(&path, relative_path)?;
-            let to = join(&target_path, relative_path)?;
+            let (from, to) = (join(&path, relative_path)?, join(&target_path, relative_path)?);
             cx.authorize_at(Verb::ZnodeRead, name, &from)?;
             cx.authorize_at(Verb::ZnodeWrite, &target_name, &to)?;
-            let session = self.require_session(cx, name, &from).await?;
-            let read = async {
-                Ok::<_, ZnodeAccessError>((
-                    session.data_and_stat(&from).await?,
-                    session.acl(&from).await?,
-                ))
-            };
-            let ((data, stat), acl) = read.await.map_err(|error| error.into_error(name, &from))?;
-            let may_write = cx.rights().may_at(Verb::ZnodeWrite, name, &from);
-            let acl = mask_digests(acl, |entry| is_digest_hidden(entry, may_write, &hidden_users));
-            bytes += to.as_str().len() + data.as_ref().map_or(0, Vec::len) + acl_bytes(&acl);
-            if bytes > MAX_COPIED_BYTES {
-                return Err(blocked(
-                    &path,
-                    ZnodeBlocker::TooManyBytes { max: MAX_COPIED_BYTES as u64 },
-                ));
-            }
-            let version = kept_version(&from, data.as_deref(), stat.version);
-            records.push(Record {
-                path: to,
-                data,
-                may_be_null: false,
-                keeps_data: false,
-                acl,
-                sequence: stat.next_sequence(),
-                version,
-            });
+            copies.push((from, to));
         }
-        self.import_znodes(
-            cx,
-            &target_name,
-            ImportSource::Records(records),
-            ImportOptions { replace: true, reason, wait, ..ImportOptions::default() },
-        )
-        .await
+        let mut records = stream::iter(copies)
+            .map(|(from, to)| self.read_copy(cx, name, from, to, &hidden_users))
+            .buffered(MAX_CONCURRENT_READS)
+            .boxed();
+        // What fits into one transaction needn't be stored.
+        let (mut first, mut bytes) = (Vec::new(), 0);
+        while bytes <= MAX_TRANSACTION_BYTES
+            && let Some(record) = records.try_next().await?
+        {
+            bytes += record.size();
+            first.push(record);
+        }
+        let source = if bytes <= MAX_TRANSACTION_BYTES {
+            ImportSource::Records(first)
+        } else {
+            let all = stream::iter([Ok(first)]).chain(records.map_ok(|next| vec![next])).boxed();
+            let upload = self.store_records(cx, &target_name, all, Origin::File, None).await?;
+            ImportSource::Upload(upload)
+        };
+        let options = ImportOptions { replace: true, reason, wait, ..ImportOptions::default() };
+        self.import_znodes(cx, &target_name, source, options).await
+    }
+
+    async fn read_copy(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        from: ZnodePath,
+        to: ZnodePath,
+        hidden_users: &[String],
+    ) -> Result<Record> {
+        let session = self.require_session(cx, name, &from).await?;
+        let ((data, stat), acl) =
+            tokio::try_join!(session.data_and_stat(&from), session.acl(&from))
+                .map_err(|error| ZnodeAccessError::from(error).into_error(name, &from))?;
+        let may_write = cx.rights().may_at(Verb::ZnodeWrite, name, &from);
+        let acl = mask_digests(acl, |entry| is_digest_hidden(entry, may_write, hidden_users));
+        let version = kept_version(&from, data.as_deref(), stat.version);
+        let sequence = stat.next_sequence();
+        Ok(Record { path: to, data, may_be_null: false, keeps_data: false, acl, sequence, version })
     }
 }
 
