@@ -38,7 +38,9 @@ pub(crate) use self::{
     diff::{Changes, Differences},
     known_acls::{Checksums, KnownAcls},
 };
-use super::{ZnodeAccessError, ZnodeService, compare::Cursor, is_client_znode};
+use super::{
+    ZnodeAccessError, ZnodeService, compare::Cursor, counters::find_behind, is_client_znode,
+};
 use crate::boxed;
 
 /// What one step of a counter adds to the transaction log, beside twice its parent's path: a
@@ -118,16 +120,12 @@ impl ZnodeService {
         Tree { name, session }: &Tree,
         counters: &[Counter],
     ) -> Result<()> {
-        let missing =
-            session.missing_steps(counters).await.map_err(|error| to_error(name, error))?;
-        for (counter, steps) in counters.iter().zip(missing).filter(|(_, steps)| *steps > 0) {
-            let has_advanced = self.advance(name, session, counter, steps).await;
+        let behind = find_behind(session, counters).await.map_err(|error| to_error(name, error))?;
+        for (counter, steps) in behind {
+            let has_advanced = self.advance(name, session, &counter, steps).await;
             if !has_advanced.map_err(|error| to_error(name, error))? {
-                return Err(not_written(
-                    name,
-                    &counter.parent,
-                    MoveBlocker::WriteRefused { path: counter.parent.clone() },
-                ));
+                let blocker = MoveBlocker::WriteRefused { path: counter.parent.clone() };
+                return Err(not_written(name, &counter.parent, blocker));
             }
         }
         Ok(())

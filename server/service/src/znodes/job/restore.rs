@@ -35,7 +35,7 @@ use crate::{
     znodes::{
         Record, ZnodeAccessError, ZnodeService,
         change::{map_refusal, quota_writes},
-        join_limited, versions,
+        counters, join_limited,
     },
 };
 
@@ -176,9 +176,8 @@ impl<'a> RestoreTarget<'a> {
         let is_readable = |outcome: &ReadOutcome| !matches!(outcome, ReadOutcome::Denied);
         let compared = self.compare_readable(records, is_readable).await;
         let (batch, same) = compared.map_err(|error| self.map_error(error))?;
-        let missing = self.session.missing_steps(&batch.counters).await;
-        let steps = missing.map_err(|error| self.map_error(error))?;
-        Ok(Compared { same, counters: batch.counters.into_iter().zip(steps).collect() })
+        let behind = counters::find_behind(&self.session, &batch.counters).await;
+        Ok(Compared { same, counters: behind.map_err(|error| self.map_error(error))? })
     }
 
     /// Compares all records. If an ACL denies that, as a final one of an earlier attempt may, it
@@ -225,12 +224,8 @@ impl<'a> RestoreTarget<'a> {
 
     #[boxed]
     pub async fn raise_version(&self, path: &ZnodePath, version: i32) -> Result<()> {
-        let raised = versions::raise(&self.session, path, version).await;
-        if raised.is_err() {
-            // Without a connection, the step runs again.
-            self.sync().await?;
-        }
-        raised
+        let raised = counters::raise_version(&self.session, path, version).await;
+        raised.map_err(|error| self.map_error(error))?.map_or(Ok(()), Err)
     }
 
     /// Waits until the session's server has every write, also those of an interrupted step.

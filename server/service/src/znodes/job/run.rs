@@ -34,7 +34,7 @@ use crate::{
     znodes::{
         ZnodeAccessError, ZnodeService,
         change::{blocked, is_child},
-        counters, versions,
+        counters,
     },
 };
 
@@ -395,14 +395,8 @@ impl<'a> Run<'a> {
                     Finishing::Counter { parent, next } => counters.push(Counter { parent, next }),
                     Finishing::Version { path, version } => {
                         self.pass().await?;
-                        if let Err(error) = versions::raise(self.session, &path, version).await {
-                            // Without a connection, the step runs again.
-                            self.session
-                                .sync()
-                                .await
-                                .map_err(|error| self.to_error(error.into()))?;
-                            behind.get_or_insert(error);
-                        }
+                        let raised = counters::raise_version(self.session, &path, version).await;
+                        behind = behind.or(raised.map_err(|error| self.to_error(error.into()))?);
                     }
                 }
             }
@@ -416,25 +410,15 @@ impl<'a> Run<'a> {
     }
 
     async fn advance_counters(&mut self, counters: Vec<Counter>) -> Result<()> {
-        let missing = self
-            .session
-            .missing_steps(&counters)
-            .await
-            .map_err(|error| self.to_error(error.into()))?;
-        for (counter, _) in counters.into_iter().zip(missing).filter(|(_, steps)| *steps > 0) {
+        let behind = counters::find_behind(self.session, &counters).await;
+        for (counter, steps) in behind.map_err(|error| self.to_error(error.into()))? {
             self.pass().await?;
-            // The same parent may be listed twice, and must not get ahead.
-            let advance = async {
-                match self.session.missing_steps(std::slice::from_ref(&counter)).await?[..] {
-                    [steps] if steps <= MAX_COUNTER_STEPS => {
-                        self.service
-                            .advance(&self.work.ensemble, self.session, &counter, steps)
-                            .await
-                    }
-                    _ => Ok(false),
-                }
+            let advanced = if steps <= MAX_COUNTER_STEPS {
+                self.service.advance(&self.work.ensemble, self.session, &counter, steps).await
+            } else {
+                Ok(false)
             };
-            if !advance.await.map_err(|error| self.to_error(error))? {
+            if !advanced.map_err(|error| self.to_error(error))? {
                 self.progress.totals.add_counter_behind(counter.parent);
             }
         }
