@@ -35,5 +35,6 @@ pub(super) use self::{
     source::{Kept, RecordReader},
     start::{JobResult, Submission},
     totals::Totals,
+    writer::Writer,
 };
 pub use self::{start::Outcome, upload::Upload};

@@ -40,6 +40,7 @@ pub(crate) use self::{
 };
 use super::{
     ZnodeAccessError, ZnodeService, compare::Cursor, counters::find_behind, is_client_znode,
+    job::Writer,
 };
 use crate::boxed;
 
@@ -107,10 +108,9 @@ impl ZnodeService {
         own_writes: &mut OwnWrites,
     ) -> Result<()> {
         self.check_sizes(name, session, writes).await.map_err(|error| to_error(name, error))?;
-        let mut created = Vec::new();
-        let result = session.write(writes, &mut created).await;
-        let done = result.as_ref().err().map_or(writes.len(), |error| error.done);
-        let noted = note_transactions(session, &writes[..done], created, own_writes).await;
+        let mut writer = Writer::unconditional(session, writes.to_vec());
+        let result = writer.apply_strictly().await;
+        let noted = note_transactions(session, &writer, own_writes).await;
         result.map_err(|error| to_write_error(name, error))?;
         noted.map_err(|error| to_error(name, error))
     }
@@ -256,18 +256,17 @@ fn is_mirrored(_root: &ZnodePath, path: &ZnodePath) -> bool {
 /// has the version that its write gave it.
 async fn note_transactions(
     session: &Session,
-    writes: &[Write],
-    created: Vec<Created>,
+    writer: &Writer<'_>,
     own_writes: &mut OwnWrites,
 ) -> Result<(), ReadError> {
     let mut unknown = Vec::new();
-    for Created { path, czxid } in created {
+    for Created { path, czxid } in &writer.created {
         match czxid {
-            Some(czxid) => own_writes.insert(czxid),
-            None => unknown.push((path, 0)),
+            Some(czxid) => own_writes.insert(*czxid),
+            None => unknown.push((path.clone(), 0)),
         }
     }
-    for write in writes {
+    for write in writer.applied() {
         if let Write::Set { path, version, .. } = write {
             unknown.push((path.clone(), version.wrapping_add(1)));
         }
@@ -314,7 +313,11 @@ fn is_quota_root(path: &ZnodePath) -> bool {
 
 fn to_write_error(name: &EnsembleName, error: WriteError) -> Error {
     let blocker = match error.cause {
-        _ if !error.is_refusal() => return unreachable(name).with_source(error),
+        _ if !error.is_refusal() => {
+            let kind = AppError::EnsembleUnreachable { name: name.clone() };
+            return Error::new(kind, format!("could not write to ensemble `{name}`"))
+                .with_source(error);
+        }
         // The znode has changed since the pass read it.
         Cause::BadVersion | Cause::NodeExists | Cause::NoNode | Cause::NotEmpty => {
             MoveBlocker::TargetWritten { znodes: ListedPaths::of(error.path.clone()) }
@@ -333,11 +336,4 @@ fn not_written(name: &EnsembleName, path: &ZnodePath, blocker: MoveBlocker) -> E
 
 fn to_error(name: &EnsembleName, error: impl Into<ZnodeAccessError>) -> Error {
     error.into().into_error(name, &ZnodePath::root())
-}
-
-fn unreachable(name: &EnsembleName) -> Error {
-    Error::new(
-        AppError::EnsembleUnreachable { name: name.clone() },
-        format!("could not write to ensemble `{name}`"),
-    )
 }

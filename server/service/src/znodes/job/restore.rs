@@ -27,7 +27,7 @@ use super::{
     change::{Batch, PlannedWrite},
     compare::{Comparer, Existing},
     source::Read,
-    writer::{Fate, Writer},
+    writer::Writer,
 };
 use crate::{
     boxed,
@@ -164,7 +164,7 @@ impl<'a> RestoreTarget<'a> {
         writes.retain(|planned| matches!(planned.write, Write::Create { .. }));
         let mut writer = Writer::new(&self.session, writes, false, None);
         let applied = writer.apply().await;
-        let created = writer.fates.iter().filter(|fate| **fate == Fate::Applied).count() as u64;
+        let created = writer.applied().len() as u64;
         self.created += created;
         self.may_have_written |= created > 0 || applied.is_err();
         applied.map_err(|error| self.map_error(error))?.map_or(Ok(()), Err)
@@ -283,8 +283,8 @@ impl<'a> RestoreTarget<'a> {
         self.write(vec![to_acl_write(path, acl, stat.aversion)]).await.map(|()| true)
     }
 
-    async fn write(&self, writes: Vec<PlannedWrite>) -> Result<()> {
-        let mut writer = Writer::new(&self.session, writes, false, None);
+    async fn write(&self, writes: Vec<Write>) -> Result<()> {
+        let mut writer = Writer::unconditional(&self.session, writes);
         writer.apply().await.map_err(|error| self.map_error(error))?.map_or(Ok(()), Err)
     }
 
@@ -310,9 +310,8 @@ fn is_open_to_anyone(acl: &[Acl]) -> bool {
     acl.iter().any(|entry| entry.to_string() == "world:anyone:cdrwa")
 }
 
-fn to_acl_write(path: ZnodePath, acl: Vec<Acl>, version: i32) -> PlannedWrite {
-    let write = Write::Acl { path, acl: acl.into(), version, czxid: None };
-    PlannedWrite { write, condition: None }
+fn to_acl_write(path: ZnodePath, acl: Vec<Acl>, version: i32) -> Write {
+    Write::Acl { path, acl: acl.into(), version, czxid: None }
 }
 
 async fn admits_login(session: &Session, path: &ZnodePath) -> Result<bool, ReadError> {

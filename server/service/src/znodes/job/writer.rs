@@ -8,7 +8,9 @@ use menagerie_model::{
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{MAX_TRANSACTION_WRITES, ReadError, ReadOutcome, StatResult, Write, WriteError},
+    znodes::{
+        Created, MAX_TRANSACTION_WRITES, ReadError, ReadOutcome, StatResult, Write, WriteError,
+    },
 };
 
 use super::{
@@ -39,6 +41,7 @@ pub struct Writer<'a> {
     cleared: Option<&'a ZnodePath>,
     /// The last znode that the job has deleted.
     pub last_deleted: Option<ZnodePath>,
+    pub created: Vec<Created>,
 }
 
 enum Verdict {
@@ -62,7 +65,28 @@ impl<'a> Writer<'a> {
             is_resumed,
             cleared,
             last_deleted: None,
+            created: Vec::new(),
         }
+    }
+
+    /// Takes writes that expect no more than the version and the `czxid` that they name.
+    pub fn unconditional(session: &'a Session, writes: Vec<Write>) -> Self {
+        let planned = writes.into_iter().map(|write| PlannedWrite { write, condition: None });
+        Self::new(session, planned.collect(), false, None)
+    }
+
+    /// Applies writes that build on each other, such as several of one znode, which no look can
+    /// judge. Any refusal stops it, even if a client has done the same.
+    pub async fn apply_strictly(&mut self) -> Result<(), WriteError> {
+        let pending = self.pending(0, self.writes.len());
+        let writes = self.copy_writes(&pending);
+        self.send(&pending, &writes).await
+    }
+
+    pub fn applied(&self) -> Vec<&Write> {
+        let applied =
+            self.writes.iter().zip(&self.fates).filter(|(_, fate)| **fate == Fate::Applied);
+        applied.map(|(planned, _)| &planned.write).collect()
     }
 
     /// Returns the refusal that has stopped it, if any. The writes from there on are still pending.
@@ -100,11 +124,7 @@ impl<'a> Writer<'a> {
 
     /// Returns the `czxid` of the last znode that the part has created, unless that is gone.
     pub async fn newest_created(&self) -> Read<Option<Zxid>> {
-        let applied =
-            self.writes.iter().zip(&self.fates).rev().filter(|(_, fate)| **fate == Fate::Applied);
-        let last = applied
-            .map(|(planned, _)| &planned.write)
-            .find(|write| matches!(write, Write::Create { .. }));
+        let last = self.applied().into_iter().rfind(|write| matches!(write, Write::Create { .. }));
         let Some(write) = last else { return Ok(Some(Zxid(0))) };
         let stats = self.session.stats(std::slice::from_ref(write.path())).await?;
         Ok(stats.into_iter().find_map(StatResult::ok).map(|stat| stat.czxid))
@@ -120,17 +140,22 @@ impl<'a> Writer<'a> {
         }
         loop {
             let pending = self.pending(start, end);
-            let Err((writes, error)) = self.send(&pending).await else { return Ok(None) };
+            let mut writes = self.copy_writes(&pending);
+            if self.cleared.is_none() {
+                // They were compared a moment ago.
+                writes.iter_mut().for_each(Write::forget_czxid);
+            }
+            let Err(error) = self.send(&pending, &writes).await else { return Ok(None) };
             if !error.is_refusal() {
                 return Err(ReadError::NoResponse(Some(error.cause)).into());
             }
             // A client may have been faster, or a request of an earlier attempt has arrived late.
-            let unsent = pending.len() - error.done;
+            let unsent = self.pending(start, end);
             if let Some(conflict) = self.inspect(start, end).await? {
                 return Ok(Some(conflict));
             }
-            if self.pending(start, end).len() >= unsent
-                && !self.leave_repeated(&pending[error.done..], &error)
+            if self.pending(start, end).len() >= unsent.len()
+                && !self.leave_repeated(&unsent, &error)
             {
                 return Ok(Some(map_refusal(self.session, &writes, error).await));
             }
@@ -154,17 +179,17 @@ impl<'a> Writer<'a> {
         true
     }
 
-    /// On failure, returns the writes as they were sent.
-    async fn send(&mut self, pending: &[usize]) -> Result<(), (Vec<Write>, WriteError)> {
-        let mut writes: Vec<Write> =
-            pending.iter().map(|index| self.writes[*index].write.clone()).collect();
+    fn copy_writes(&self, indexes: &[usize]) -> Vec<Write> {
+        indexes.iter().map(|index| self.writes[*index].write.clone()).collect()
+    }
+
+    /// Sends the writes with these indexes, and notes their fates.
+    async fn send(&mut self, pending: &[usize], writes: &[Write]) -> Result<(), WriteError> {
         let mut skipped = Vec::new();
         let result = if self.cleared.is_some() {
-            self.session.delete_unchanged(&writes, &mut skipped).await
+            self.session.delete_unchanged(writes, &mut skipped).await
         } else {
-            // They were compared a moment ago.
-            writes.iter_mut().for_each(Write::forget_czxid);
-            self.session.write(&writes, &mut Vec::new()).await
+            self.session.write(writes, &mut self.created).await
         };
         let done = result.as_ref().err().map_or(writes.len(), |error| error.done);
         pending[..done].iter().for_each(|index| self.fates[*index] = Fate::Applied);
@@ -172,7 +197,7 @@ impl<'a> Writer<'a> {
             self.fates[pending[skipped.index]] =
                 if skipped.is_gone { Fate::Unneeded } else { Fate::Left };
         }
-        result.map_err(|error| (writes, error))
+        result
     }
 
     /// Settles the fate of the writes that needn't be sent, and returns the first conflict.
