@@ -59,6 +59,33 @@ async fn write_with_lost_response_is_detected_as_applied() {
 }
 
 #[tokio::test]
+async fn acls_in_flight_with_a_refused_one_are_reported_as_applied() {
+    let session = connect_session(Members::shared().await.addresses[0]).await;
+    let root = ZnodePath::parse(&format!("/writes-{:08x}", rand::random::<u32>())).unwrap();
+    let acl = vec!["world:anyone:cdrwa".parse().unwrap()];
+    let paths: Vec<ZnodePath> = (0..70).map(|n| root.child(&n.to_string())).collect();
+    let create = |path: &ZnodePath| Write::create(path.clone(), None, acl.clone());
+    let creates: Vec<Write> = std::iter::once(&root).chain(&paths).map(create).collect();
+    session.write(&creates, &mut Vec::new()).await.unwrap();
+    let set_acl = |path: &ZnodePath| Write::Acl {
+        path: path.clone(),
+        acl: acl.clone().into(),
+        version: i32::from(*path == paths[40]),
+        czxid: None,
+    };
+    let writes: Vec<Write> = paths.iter().map(set_acl).collect();
+
+    let mut applied = Vec::new();
+    let error = session.write_acls(&writes, &mut applied).await.unwrap_err();
+
+    assert!(error.is_refusal() && error.path == paths[40], "{error:?}");
+    assert_eq!(applied, (0..40).chain(41..64).collect::<Vec<usize>>());
+    for (index, stat) in session.stats(&paths).await.unwrap().into_iter().enumerate() {
+        assert_eq!(stat.ok().unwrap().aversion == 1, applied.contains(&index), "{index}");
+    }
+}
+
+#[tokio::test]
 async fn acl_of_another_client_is_not_taken_for_the_lost_write() {
     let session = connect_session(Members::shared().await.addresses[0]).await;
     let path = ZnodePath::parse(&format!("/writes-{:08x}", rand::random::<u32>())).unwrap();

@@ -6,6 +6,7 @@ mod verify;
 
 use std::{iter::once, sync::Arc, time::Duration};
 
+use futures::future::join_all;
 use menagerie_model::{
     Zxid,
     znodes::{Acl, ZnodePath, change::ZnodeMode},
@@ -25,6 +26,7 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(15);
 /// The limits of one transaction, even if the ensemble accepts more.
 pub const MAX_TRANSACTION_BYTES: usize = 900_000;
 pub const MAX_TRANSACTION_WRITES: usize = 1_000;
+const MAX_ACLS_IN_FLIGHT: usize = 32;
 /// The overhead of each write in a transaction compared with a separate request, and the overhead
 /// of the transaction itself.
 const PER_WRITE_BYTES: usize = 1;
@@ -257,6 +259,33 @@ impl Session {
             };
             created.extend(sent.map_err(|failure| to_error(batch.len(), failure))?);
             done += batch.len();
+        }
+        Ok(())
+    }
+
+    /// Applies ACL writes of different znodes, several at a time. No transaction takes them.
+    ///
+    /// Those in flight with a failed one may still succeed, so the index of each that has is added
+    /// to `applied`. A lost response outranks a refusal, because its outcome is unknown.
+    pub async fn write_acls(
+        &self,
+        writes: &[Write],
+        applied: &mut Vec<usize>,
+    ) -> Result<(), WriteError> {
+        for (round, writes) in writes.chunks(MAX_ACLS_IN_FLIGHT).enumerate() {
+            let requests: Vec<_> = writes
+                .chunks(1)
+                .map(|write| async move { self.write(write, &mut Vec::new()).await })
+                .collect();
+            let mut errors = Vec::new();
+            let results = join_all(requests).await;
+            for (result, index) in results.into_iter().zip(round * MAX_ACLS_IN_FLIGHT..) {
+                match result {
+                    Ok(()) => applied.push(index),
+                    Err(error) => errors.push(WriteError { done: index, ..error }),
+                }
+            }
+            errors.into_iter().min_by_key(WriteError::is_refusal).map_or(Ok(()), Err)?;
         }
         Ok(())
     }

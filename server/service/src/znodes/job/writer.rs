@@ -89,8 +89,8 @@ impl<'a> Writer<'a> {
         applied.map(|(planned, _)| &planned.write).collect()
     }
 
-    /// Returns the refusal that has stopped it, if any. The writes from there on are still pending.
-    /// After an error, it is unknown which of those were applied.
+    /// Returns the refusal that has stopped it, if any. The writes that it hasn't applied are still
+    /// pending. After an error, it is unknown which of those were applied.
     pub async fn apply(&mut self) -> Read<Option<Error>> {
         // All of them, because a conflict must not hide those that were applied after it.
         if self.is_resumed
@@ -185,6 +185,12 @@ impl<'a> Writer<'a> {
 
     /// Sends the writes with these indexes, and notes their fates.
     async fn send(&mut self, pending: &[usize], writes: &[Write]) -> Result<(), WriteError> {
+        if writes.iter().all(|write| matches!(write, Write::Acl { .. })) {
+            let mut applied = Vec::new();
+            let result = self.session.write_acls(writes, &mut applied).await;
+            applied.into_iter().for_each(|index| self.fates[pending[index]] = Fate::Applied);
+            return result;
+        }
         let mut skipped = Vec::new();
         let result = if self.cleared.is_some() {
             self.session.delete_unchanged(writes, &mut skipped).await
