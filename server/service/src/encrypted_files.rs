@@ -1,5 +1,5 @@
-//! Writes and opens portable backups and undo data in the archive. With a key, they are encrypted like exact
-//! backups.
+//! Writes and opens portable backups and undo data in the archive. With a key, they are encrypted
+//! like exact backups.
 
 use std::{
     io::{self, Write},

@@ -80,7 +80,9 @@ fn item_plan(plan: Plan) -> impl IntoView {
             </summary>
             <p class="soft">{description}</p>
             <ul class="guards">{passed.into_iter().map(guard_row).collect_view()}</ul>
-            <ol class="steps">{plan.steps.iter().map(|step| step_row(step, true)).collect_view()}</ol>
+            <ol class="steps">
+                {plan.steps.iter().map(|step| step_row(step, true)).collect_view()}
+            </ol>
             <div class="diff" role="group" aria-label=messages().plan.writes tabindex="0">
                 {writes}
             </div>

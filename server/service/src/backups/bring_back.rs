@@ -41,8 +41,8 @@ impl Selection {
 pub(super) type Records = BoxStream<'static, Result<Vec<Record>>>;
 
 impl BackupService {
-    /// Stores a backed-up subtree as an upload to `target`. That ignores ACLs, so it is audited, and
-    /// takes the right to download it.
+    /// Stores a backed-up subtree as an upload to `target`. That ignores ACLs, so it is audited,
+    /// and takes the right to download it.
     #[boxed]
     pub async fn upload_backed_up_subtree(
         &self,

@@ -154,7 +154,8 @@ impl ZnodeService {
                 })
             }
             Prepared::Znode { writes, details, is_ephemeral } => {
-                // An ephemeral znode would end with its session anyway, and its name has been typed.
+                // An ephemeral znode would end with its session anyway, and its name has been
+                // typed.
                 let deletes_data = matches!(change, ZnodeChange::Delete { .. }) && !is_ephemeral;
                 let record = ChangeRecord {
                     action: change.action().audit_action(),

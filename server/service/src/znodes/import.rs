@@ -266,7 +266,8 @@ impl ZnodeService {
         };
         let (path, top) = to.clone().map_or((first, top), |to| (to.clone(), to));
         cx.authorize_at(Verb::ZnodeWrite, name, &path)?;
-        // The records may lie in several of the caller's subtrees. Each is authorized when it is read.
+        // The records may lie in several of the caller's subtrees. Each is authorized when it is
+        // read.
         let rights = cx.rights();
         let mut subtrees = rights.paths(Verb::ZnodeWrite, name);
         if subtrees.iter().any(|granted| granted.contains(&top)) {

@@ -11,7 +11,7 @@
 //! - No write is sent before its undo is stored, and none replaces a state that the undo lacks.
 //! - An undo covers only the writes that were, or may have been, applied.
 //! - Memory doesn't grow with the number of znodes.
-//! - Data from or for a znode below `znodes.secret` is in no undo. Until it is written, it is kept
+//! - The data of a znode below `znodes.secret` is in no undo. Until it is written, it is kept
 //!   only in Postgres, encrypted.
 
 mod change;

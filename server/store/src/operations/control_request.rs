@@ -51,7 +51,8 @@ async fn write_request(
 ) -> sqlx::Result<bool> {
     let query = sqlx::query!(
         "update operation
-         set retry_at = null, wish = case when $2 = 'continue' and state <> 'paused' then null else $2 end
+         set retry_at = null, wish = case when $2 = 'continue' and state <> 'paused' then null
+             else $2 end
          where id = $1
            and case $2
                  when 'pause' then state in ('queued', 'running') and wish is distinct from 'abort'

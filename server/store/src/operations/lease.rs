@@ -83,7 +83,8 @@ impl Store {
                         or id not in (select r.operation from stateful_set_recreation r)
                           and (action not in ('restore', 'recover') or state = 'queued')))
                       and (state = 'queued'
-                        or state = 'running' and coalesce(lease_until, retry_at, '-infinity') < now()
+                        or state = 'running' and coalesce(lease_until, retry_at,
+                            '-infinity') < now()
                         or state = 'paused' and wish in ('continue', 'abort'))
                     for update skip locked)",
                 holder,
@@ -185,7 +186,8 @@ impl Store {
         let Some(id) = parse_uuid(id) else { return Ok(Lease::Lost) };
         let deferred = sqlx::query!(
             "update operation set lease_holder = null, lease_until = null,
-                 retry_at = now() + make_interval(secs => case when wish is null then $3 else least($3::float8, 2) end)
+                 retry_at = now() + make_interval(secs => case when wish is null then $3
+                     else least($3::float8, 2) end)
              where id = $1 and lease_holder = $2 and state = 'running' returning wish",
             id,
             holder,

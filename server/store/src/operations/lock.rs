@@ -124,7 +124,8 @@ pub(super) async fn supersede(
                started_at = coalesce(started_at, asked_at), ended_at = greatest($3, asked_at),
                steps = (select coalesce(jsonb_agg(
                             case when step ->> 'state' = 'running'
-                                 then step || jsonb_build_object('state', 'failed', 'ended_at', $4::jsonb)
+                                 then step || jsonb_build_object('state', 'failed', 'ended_at',
+                                     $4::jsonb)
                                  else step end order by position), '[]')
                         from jsonb_array_elements(steps) with ordinality as s (step, position))
            where id = $1"#,

@@ -75,8 +75,8 @@ impl Store {
         .await
     }
 
-    /// Lists an operation among the changes of its znodes, before its first write. Returns its audit
-    /// number. `undo` is the spool that holds its undo.
+    /// Lists an operation among the changes of its znodes, before its first write. Returns its
+    /// audit number. `undo` is the spool that holds its undo.
     pub async fn list_operation_as_change(
         &self,
         id: &OperationId,
@@ -163,7 +163,8 @@ impl Store {
         number: i64,
     ) -> Result<Option<Undo>> {
         let row = sqlx::query!(
-            r#"select c.path, c.undo, c.undo_spool, c.undone_by, c.is_uncertain, i.action as "action!",
+            r#"select c.path, c.undo, c.undo_spool, c.undone_by, c.is_uncertain,
+                i.action as "action!",
                  o.number as "outcome?",
                       case when o.result = 'done' or c.is_part then o.at end as "completed_at?"
                from znode_change c
@@ -211,7 +212,8 @@ impl Store {
         let rows = sqlx::query!(
             r#"select c.number, c.path, c.at, i.actor as "actor!", i.action as "action!",
                  coalesce(o.result, 'started') as "result!",
-                      c.undo is not null or c.undo_spool is not null as "has_undo!", c.undone_by, c.is_part, c.is_uncertain,
+                      c.undo is not null or c.undo_spool is not null as "has_undo!", c.undone_by,
+                          c.is_part, c.is_uncertain,
                  case when o.refusal is distinct from 'interrupted' then o.number end as "outcome?"
                from znode_change c
                  join audit_event i on i.number = c.number

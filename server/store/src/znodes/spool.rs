@@ -61,7 +61,8 @@ pub struct UnusedPart {
 impl Store {
     pub async fn insert_spool(&self, spool: &Spool, now: Timestamp) -> Result<()> {
         let query = sqlx::query!(
-            "insert into znode_spool (id, ensemble_uid, account, source, selection, state, changed_at, expires_at)
+            "insert into znode_spool (id, ensemble_uid, account, source, selection, state,
+             changed_at, expires_at)
              values ($1, $2, $3, $4, $5, $6, $7, $8)",
             spool.id,
             spool.ensemble_uid.as_str(),
@@ -129,13 +130,16 @@ impl Store {
     ) -> Result<bool> {
         run_query("store a part of a change to znodes", async {
             let mut tx = self.begin().await?;
-            if let Some(lease) = lease && !is_held(&mut tx, lease).await? {
+            if let Some(lease) = lease
+                && !is_held(&mut tx, lease).await?
+            {
                 return Ok(false);
             }
             let insert = sqlx::query!(
                 "insert into znode_part (spool, kind, number, content, file, is_encrypted)
                  values ($1, $2, $3, $4, $5, $6)
-                 on conflict (spool, kind, number) do update set content = $4, file = $5, is_encrypted = $6",
+                 on conflict (spool, kind, number) do update
+                     set content = $4, file = $5, is_encrypted = $6",
                 id.spool,
                 id.kind.into_str(),
                 id.number.cast_signed(),
@@ -152,7 +156,8 @@ impl Store {
     /// Returns the open operation that runs the job of this spool.
     pub async fn open_operation_of_spool(&self, spool: Uuid) -> Result<Option<OperationId>> {
         let query = sqlx::query_scalar!(
-            "select id from operation where ended_at is null and plan #>> '{intent,change,znodes,job}' = $1",
+            "select id from operation where ended_at is null
+             and plan #>> '{intent,change,znodes,job}' = $1",
             spool.to_string()
         );
         let id = run_query(
@@ -224,7 +229,8 @@ impl Store {
     pub async fn expire_uploads(&self, account: Uuid, kept: u32, now: Timestamp) -> Result<()> {
         let query = sqlx::query!(
             "update znode_spool set expires_at = $3 where id in (
-                 select id from znode_spool where account = $1 and selection is null and expires_at > $3
+                 select id from znode_spool where account = $1 and selection is null
+                     and expires_at > $3
                  order by id desc offset $2)",
             account,
             i64::from(kept),
@@ -251,7 +257,8 @@ impl Store {
             forget.execute(&self.pool).await?;
             let unused = sqlx::query_as!(
                 UnusedPart,
-                "select p.file, p.spool, p.kind, p.number from znode_part p join znode_spool s on s.id = p.spool
+                "select p.file, p.spool, p.kind, p.number from znode_part p
+                 join znode_spool s on s.id = p.spool
                  where s.expires_at is null and s.id not in (select id from znode_spool_in_use)
                    and (p.kind not in ('undo', 'skipped') or s.changed_at < $1
                         or not exists (select from znode_change where undo_spool = s.id))

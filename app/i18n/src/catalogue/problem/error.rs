@@ -447,7 +447,8 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
                 "备份存储无法写入或读取此变更的数据。"
             ),
             text!(
-                "Ask an administrator to check its space and its credentials. The server's log has the cause.",
+                "Ask an administrator to check its space and its credentials. The server's log \
+                 has the cause.",
                 "请联系管理员检查其空间和凭据。原因见服务端日志。"
             ),
         ),

@@ -16,7 +16,8 @@ pub struct SubtreeSummary {
     pub first: Vec<ZnodePath>,
     /// The highest `czxid` in the subtree.
     pub newest: Option<Zxid>,
-    /// Whether the time ran out. Only `count` then covers the whole subtree, and `newest` is unknown.
+    /// Whether the time ran out. Only `count` then covers the whole subtree, and `newest` is
+    /// unknown.
     pub is_partial: bool,
 }
 

@@ -1,4 +1,5 @@
-//! Reads how far a change would reach, and whether it could be undone, before its form is filled in.
+//! Reads how far a change would reach, and whether it could be undone, before its form is filled
+//! in.
 
 use std::time::Duration;
 

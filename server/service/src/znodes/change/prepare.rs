@@ -1,5 +1,5 @@
-//! Translates a change into writes or into the selection of a job, based on the current state of the
-//! znodes.
+//! Translates a change into writes or into the selection of a job, based on the current state of
+//! the znodes.
 
 mod acl;
 mod owner;

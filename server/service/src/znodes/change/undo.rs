@@ -38,8 +38,8 @@ const CLOCK_SKEW_MS: i64 = 1_000;
 impl ZnodeService {
     /// Restores the state before a completed change, or before the completed part of one.
     ///
-    /// A repeat continues an interrupted undo. A delete that an earlier release has made in parts is
-    /// undone as a whole, the last part first because it has the parents.
+    /// A repeat continues an interrupted undo. A delete that an earlier release has made in parts
+    /// is undone as a whole, the last part first because it has the parents.
     #[boxed]
     pub async fn undo_znode_change(
         &self,

@@ -225,7 +225,8 @@ fn relies_on_password(
 }
 
 impl Job {
-    /// Fails if the whole selection holds something that its user hasn't accepted, or nothing to do.
+    /// Fails if the whole selection holds something that its user hasn't accepted, or nothing to
+    /// do.
     pub(super) fn check_totals(&self, totals: &Totals) -> Result<()> {
         let is_copy = matches!(self.selection, Selection::Copy { .. } | Selection::Move { .. });
         if !self.consent.has_typed_name {

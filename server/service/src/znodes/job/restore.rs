@@ -127,7 +127,8 @@ impl<'a> RestoreTarget<'a> {
         Err(Error::new(
             kind,
             format!(
-                "the ensemble rejects `{}` ACLs, which {path} has: set an authProvider for them first",
+                "the ensemble rejects `{}` ACLs, which {path} has: set an authProvider for them \
+                 first",
                 entry.scheme
             ),
         ))

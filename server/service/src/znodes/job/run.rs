@@ -379,8 +379,8 @@ impl<'a> Run<'a> {
         carried
     }
 
-    /// Advances the counters and raises the versions. Goes on after a version that stays behind, and
-    /// then fails with it.
+    /// Advances the counters and raises the versions. Goes on after a version that stays behind,
+    /// and then fails with it.
     async fn carry_over(&mut self) -> Result<()> {
         let mut behind = None;
         while self.progress.finished_parts < self.progress.finishing_parts {

@@ -1,5 +1,5 @@
-//! Applies a job at once if it fits into one transaction. Otherwise it starts its operation or files
-//! a request for it.
+//! Applies a job at once if it fits into one transaction. Otherwise it starts its operation or
+//! files a request for it.
 
 use std::time::Duration;
 

@@ -31,7 +31,8 @@ pub const fn step_note(step: ZnodeStep) -> &'static str {
             "此时尚未做任何修改。会先保存各项写入及其撤销数据。"
         ),
         ZnodeStep::Write => text!(
-            "It slows down for the ensemble's clients, and never overwrites what they have changed.",
+            "It slows down for the ensemble's clients, and never overwrites what they have \
+             changed.",
             "会为集群的客户端让路，且绝不覆盖它们所做的修改。"
         ),
         ZnodeStep::Finish => text!(

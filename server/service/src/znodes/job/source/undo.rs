@@ -1,7 +1,7 @@
 //! Takes back the writes of a job, the last one first.
 //!
-//! It passes over a znode that is as it was before, so an undo that was interrupted can be repeated.
-//! It fails if a client has written or recreated one.
+//! It passes over a znode that is as it was before, so an undo that was interrupted can be
+//! repeated. It fails if a client has written or recreated one.
 
 use std::{
     collections::{HashMap, HashSet},
