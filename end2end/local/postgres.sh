@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# postgres.sh up NAME | down NAME | stop NAME | start NAME | url NAME [DATABASE]
+# postgres.sh up NAME | down NAME | stop NAME | crash NAME | start NAME | url NAME [DATABASE]
 # A throw-away Postgres with its own data folder and Unix socket; the machine's own cluster is never touched. As wherever Postgres is rented, its
 # databases belong to an ordinary role, `menagerie`; `postgres` is the superuser.
 set -euo pipefail
@@ -31,6 +31,8 @@ start() {
       -c ssl=on -c ssl_ca_file=$tls/ca.crt -c ssl_cert_file=$tls/server.crt -c ssl_key_file=$tls/server.key"
 }
 stop() { if running; then as_owner "$(program pg_ctl)" -D "$(folder)/data" -m fast -w stop >/dev/null; fi; }
+# crash: ends all its processes without a checkpoint, so that the next start has to recover.
+crash() { as_owner "$(program pg_ctl)" -D "$(folder)/data" -m immediate -w stop >/dev/null; }
 
 # signed NAME ADDRESS: a key, and what the authority says of it.
 signed() {
@@ -77,7 +79,7 @@ down() {
 
 case $verb in
   up | down) "$verb" ;;
-  start | stop) cd / && "$verb" ;;
+  start | stop | crash) cd / && "$verb" ;;
   url) url "$@" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

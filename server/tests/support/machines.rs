@@ -19,6 +19,7 @@ use super::{
 pub struct Machines {
     name: String,
     addresses: LoopbackEnsemble,
+    configs: Vec<ServerConfig>,
     servers: Vec<Option<Server>>,
 }
 
@@ -61,7 +62,7 @@ impl Machines {
         };
         let list: String =
             if ids.len() > 1 { (0..).zip(ids).map(line).collect() } else { String::new() };
-        let start = |(ordinal, id): (u8, &u16)| {
+        let to_config = |(ordinal, id): (u8, &u16)| {
             let ip = addresses.address(ordinal);
             let mut config = configure((ip, 2181).into());
             let own = format!(
@@ -70,9 +71,13 @@ impl Machines {
             );
             config.files.entry("zoo.cfg".into()).or_default().push_str(&own);
             config.files.insert("myid".into(), id.to_string());
-            Some(addresses.start(ordinal, &config))
+            config
         };
-        Self { servers: (0..).zip(ids).map(start).collect(), name, addresses }
+        let configs: Vec<ServerConfig> = (0..).zip(ids).map(to_config).collect();
+        let servers =
+            (0..).zip(&configs).map(|(ordinal, config)| Some(addresses.start(ordinal, config)));
+        let servers = servers.collect();
+        Self { name, addresses, configs, servers }
     }
 
     pub fn address(&self, ordinal: u8) -> SocketAddr {
@@ -102,6 +107,12 @@ impl Machines {
 
     pub fn kill(&mut self, ordinal: u8) {
         self.servers[usize::from(ordinal)] = None;
+    }
+
+    /// Starts a killed server again, with its data.
+    pub fn restart(&mut self, ordinal: u8) {
+        let index = usize::from(ordinal);
+        self.servers[index] = Some(self.addresses.start(ordinal, &self.configs[index]));
     }
 }
 
