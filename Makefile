@@ -86,7 +86,8 @@ dev-down: ## NAME=x: remove the node and Postgres that dev-up started
 incidents: ## provoke real faults, check the named cause and follow the advice; NAMES="disk-full epoch-ahead" runs only those; needs root
 	@$(TIERS)/cluster.sh incidents $(NAMES)
 
-chaos: ## run random operations under random faults, verified by querying the members directly; SEED=n replays a run; OPERATIONS=n (default 500)
+chaos: ## run random operations under random faults, verified by querying the members directly; SEED=n replays a run; OPERATIONS=n (default 500); ROUNDS=n changes to znodes (default 42)
+	@$(TIERS)/fast.sh chaos
 	@$(LOCAL)/chaos.sh run
 
 chaos-down: ## clean up after an interrupted `make chaos`

@@ -27,6 +27,7 @@ packages() {
 # chaos: the short form of `make chaos`, with the same operations and faults each time. What has begun after two minutes still comes to its end.
 chaos() {
   export MENAGERIE_CHAOS_INDEX=$((FIRST_NODE_INDEX + 4))
+  SEED=${SEED:-1} ROUNDS=7 "$TIERS/fast.sh" chaos
   SEED=${SEED:-1} OPERATIONS=20 KILLS=8 MINUTES=2 "$LOCAL/chaos.sh" run --ensembles own,others --each 2
 }
 

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# fast.sh all | lint | test FILTER... | external [FILTER...] | keycloak | record: the checks that need no kubelet.
+# fast.sh all | lint | test FILTER... | external [FILTER...] | keycloak | record | chaos: the checks that need no kubelet.
 #
 # `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide, and `keycloak`
 # those against the Keycloak that services/keycloak.sh has started. `record` saves a database of this build (released/README.md).
+# `chaos` is the part of `make chaos` that changes znodes under faults; it reads SEED and ROUNDS.
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -78,8 +79,13 @@ record() {
   integration_tests record "Record a database" --test it --run-ignored only -E 'test(/^released::record::/)' --no-capture
 }
 
+chaos() {
+  set_up
+  integration_tests chaos "Changes to znodes under faults" --test it --run-ignored only -E 'test(/^chaos::/)' --no-capture
+}
+
 case ${1:-} in
-  all | lint | external | keycloak | record) "$@" ;;
+  all | lint | external | keycloak | record | chaos) "$@" ;;
   test) filtered "${@:2}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

@@ -17,6 +17,7 @@ mod addresses;
 mod alerts;
 mod audit;
 mod backups;
+mod chaos;
 mod clusters;
 mod ensemble;
 mod fleet;
