@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service,backups,restores,clients,writes,addresses,moves,tenants] | down
+# bench.sh run | smoke | up | up_for_trees | measure [--only start,rest,lists,changes,first-load,znodes,trees,logs,history,self-service,backups,restores,clients,writes,addresses,moves,tenants] | bulk [OPTION...] | down
 # A release build of Menagerie with 1,000 ensembles and 5,000 pods, measured beside what it is compared with. The fleet's pods are played by KWOK and its members by a farm on loopback; one ensemble is real. `run` takes all of
 # it away again; `up`, `measure` (as often as wanted) and `down` are its parts. `smoke` is a small run with a development build, which only shows that every measurement works.
+# `bulk` measures large changes to znodes alone, without a node. With BENCH_SERVER and BENCH_PROGRAM it uses those builds of `menagerie` and `menagerie-bench`.
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 RUN=$STATE/bench
@@ -10,7 +11,7 @@ LISTEN=${MENAGERIE_LISTEN:-127.0.0.1:8095}
 KWOK=$MENAGERIE_CACHE/kwok-$KWOK_VERSION
 CLIENTS=$MENAGERIE_CACHE/clients-k$KAZOO_VERSION-z$JAVA_CLIENT_VERSION
 export MENAGERIE_PROFILE=release
-SIZE=() LOG_LINES=99000
+SIZE=() BULK_SIZE=() LOG_LINES=99000
 . "$LOCAL/process.sh"
 
 kube() { "$LOCAL/node.sh" kubectl bench "$@"; }
@@ -134,7 +135,61 @@ measure() {
     --kubectl "$NODE_BIN/kubectl" "$@"
 }
 
+# One server with the JVM's usual compiler and collector, which syncs its log.
+bulk_zookeeper() {
+  "$REPO/end2end/services/programs.sh" java
+  "$REPO/end2end/services/zookeeper.sh" install
+  printf '%s\n' "dataDir=$RUN/zookeeper" tickTime=2000 clientPort=2181 "clientPortAddress=$1" admin.enableServer=false '4lw.commands.whitelist=*' >"$RUN/zoo.cfg"
+  start zookeeper "$REPO/end2end/services/zookeeper.sh" run 3.9.7 "$RUN/zoo.cfg" -Xms1g -Xmx6g -XX:-UseSerialGC -XX:+UseG1GC -XX:TieredStopAtLevel=4 \
+    -XX:CompileThresholdScaling=1 -Dzookeeper.forceSync=yes
+  until_ok 60 is_standalone "$1"
+  runs zookeeper
+}
+is_standalone() { (exec 3<>"/dev/tcp/$1/2181" && echo srvr >&3 && grep -q standalone <&3); }
+
+bulk_configuration() {
+  cat <<T
+listen = "$LISTEN"
+database_url = "$("$LOCAL/postgres.sh" url bench-bulk menagerie)"
+encryption_key = "$(openssl rand -hex 32)"
+first_admin = { name = "admin", password_file = "$RUN/password" }
+session = { secure_cookie = false } # plain HTTP on loopback
+znodes = { measure_daily = false }
+probe = { canary_interval_s = 0 } # a restore needs an empty ensemble
+limits = { per_second = 1000000, burst = 1000000 }
+backup = { folder = "$RUN/backups", keep = 200, exact = { key = "$(openssl rand -hex 32)" } }
+T
+}
+
+# Keeps the logs.
+bulk_down() {
+  stop zookeeper
+  "$LOCAL/postgres.sh" down bench-bulk
+  rm -rf "$RUN"/{zookeeper,backups,input.jsonl,output.jsonl}
+}
+
+bulk() (
+  RUN=$STATE/bench-bulk
+  LOGS=$RUN/log
+  local host=127.$INDEX.0.2
+  bulk_down
+  rm -rf "$RUN"
+  trap bulk_down EXIT
+  trap 'exit 130' INT TERM
+  mkdir -p "$RUN/backups"
+  . "$LOCAL/step.sh"
+  step "Clients in Python and Java" clients
+  if [ -z "${BENCH_SERVER:-}" ] || [ -z "${BENCH_PROGRAM:-}" ]; then step "Build Menagerie and the benchmarks ($MENAGERIE_PROFILE)" build; fi
+  step "ZooKeeper" bulk_zookeeper "$host"
+  step "Postgres" "$LOCAL/postgres.sh" up bench-bulk
+  "$BIN/psql" -q "$("$LOCAL/postgres.sh" url bench-bulk)" -c 'create database menagerie'
+  (umask 077 && openssl rand -hex 16 >"$RUN/password" && bulk_configuration >"$RUN/menagerie.toml")
+  "${BENCH_PROGRAM:-$(binary menagerie-bench)}" bulk --panel "${BENCH_SERVER:-$(binary menagerie)}" --config "$RUN/menagerie.toml" --url "http://$LISTEN" \
+    --password-file "$RUN/password" --zookeeper "$host:2181" --python "$CLIENTS/python/bin/python" --classpath "$CLIENTS/java/*" "$@"
+)
+
 down() {
+  (RUN=$STATE/bench-bulk && bulk_down && rm -rf "$RUN")
   stop kwok
   stop farm
   "$LOCAL/node.sh" down bench
@@ -148,14 +203,17 @@ run() {
   trap 'exit 130' INT TERM
   up
   measure
+  # The node would take a part of the cores.
+  down
+  bulk "${BULK_SIZE[@]}"
 }
 
 smoke() {
-  MENAGERIE_PROFILE=dev SIZE=(--smoke) LOG_LINES=2000
+  MENAGERIE_PROFILE=dev SIZE=(--smoke) BULK_SIZE=(--znodes 1500 --shapes deep --memory-znodes 1500) LOG_LINES=2000
   run
 }
 
 case ${1:-} in
-  run | smoke | up | up_for_trees | measure | down) "$@" ;;
+  run | smoke | up | up_for_trees | measure | bulk | down) "$@" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

@@ -50,6 +50,8 @@ enum Command {
     },
     /// Starts Menagerie, measures it and prints the results.
     Measure(Box<measure::Arguments>),
+    /// Starts Menagerie, and measures large changes to the znodes of one server.
+    Bulk(Box<measure::bulk::Arguments>),
 }
 
 #[tokio::main]
@@ -63,5 +65,6 @@ async fn main() -> BenchResult {
         Command::Fleet { kubeconfig } => objects::create(&kubeconfig).await,
         Command::Znodes { zookeeper } => znodes::fill(&zookeeper).await,
         Command::Measure(arguments) => measure::run(*arguments).await,
+        Command::Bulk(arguments) => measure::bulk::run(*arguments).await,
     }
 }

@@ -2,6 +2,7 @@
 
 mod addresses;
 mod backups;
+pub mod bulk;
 mod changes;
 mod clients;
 mod first_load;
@@ -121,7 +122,7 @@ pub async fn run(arguments: Arguments) -> BenchResult {
     // The first start isn't measured, because it creates the tables, the administrator and the
     // token.
     let mut server = Server::start(&arguments, server::SLOW_POLLING)?;
-    let api = ApiClient::sign_in(&server, &arguments).await?;
+    let api = ApiClient::sign_in(&server, &arguments.password_file).await?;
     if arguments.selects(Suite::Start) {
         server = startup::measure(server, &arguments, &api, &mut report).await?;
     }

@@ -269,11 +269,20 @@ pub(super) async fn while_writing<T>(
     latencies: &mut Vec<f64>,
     work: impl Future<Output = BenchResult<T>>,
 ) -> BenchResult<(T, f64)> {
+    while_writing_to(client, "/tables", latencies, work).await
+}
+
+pub(super) async fn while_writing_to<T>(
+    client: &Client,
+    path: &str,
+    latencies: &mut Vec<f64>,
+    work: impl Future<Output = BenchResult<T>>,
+) -> BenchResult<(T, f64)> {
     let started = Instant::now();
     let write = async {
         loop {
             let sent = Instant::now();
-            if let Err(error) = client.set_data("/tables", b"busy", None).await {
+            if let Err(error) = client.set_data(path, b"busy", None).await {
                 return error;
             }
             latencies.push(elapsed_ms(sent));

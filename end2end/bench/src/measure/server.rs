@@ -2,6 +2,7 @@
 
 use std::{
     fs::OpenOptions,
+    path::Path,
     process::{Child, Command, Stdio},
     time::{Duration, Instant},
 };
@@ -31,20 +32,30 @@ pub struct Server {
 impl Server {
     /// Starts the server. Its log is written next to its configuration file.
     pub fn start(arguments: &Arguments, environment: &[(&str, &str)]) -> BenchResult<Self> {
+        Self::spawn(&arguments.panel, &arguments.config, &arguments.url, environment)
+    }
+
+    /// Like [`Self::start`]. `config` must make it listen at `url`.
+    pub fn spawn(
+        binary: &Path,
+        config: &Path,
+        url: &str,
+        environment: &[(&str, &str)],
+    ) -> BenchResult<Self> {
         let log = OpenOptions::new()
             .create(true)
             .append(true)
-            .open(arguments.config.with_file_name("panel.log"))?;
+            .open(config.with_file_name("panel.log"))?;
         let started = Instant::now();
-        let process = Command::new(&arguments.panel)
+        let process = Command::new(binary)
             .args(["serve", "--config"])
-            .arg(&arguments.config)
+            .arg(config)
             .envs(environment.iter().copied())
             .stdin(Stdio::null())
             .stdout(Stdio::null())
             .stderr(log)
             .spawn()?;
-        Ok(Self { process, url: arguments.url.clone(), started })
+        Ok(Self { process, url: url.to_owned(), started })
     }
 
     /// Starts a server that sees only one namespace, and waits until it answers.
@@ -81,9 +92,9 @@ pub struct ApiClient {
 
 impl ApiClient {
     /// Signs in as the first administrator and creates a token.
-    pub async fn sign_in(server: &Server, arguments: &Arguments) -> BenchResult<Self> {
+    pub async fn sign_in(server: &Server, password_file: &Path) -> BenchResult<Self> {
         let client = http_client().redirect(Policy::none()).build()?;
-        let password = std::fs::read_to_string(&arguments.password_file)?;
+        let password = std::fs::read_to_string(password_file)?;
         let form = [("name", "admin"), ("password", password.trim()), ("next", "/")];
         let cookie = loop {
             let send = client

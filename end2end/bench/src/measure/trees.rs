@@ -26,7 +26,7 @@ const SLOW_ROUNDS: usize = 1;
 /// Repetitions of the measurements that take about a second.
 const FAST_ROUNDS: usize = 9;
 const ENSEMBLE: &str = "/api/v1/ensembles/bench/legacy/zk-single";
-/// Znodes per import request, the same as the CLI sends.
+/// Znodes per import request, as a script without uploads would send them.
 const IMPORT_BATCH_SIZE: usize = 1_000;
 
 const MAX_IN_FLIGHT: usize = 4;
@@ -177,13 +177,13 @@ async fn run_java(arguments: &Arguments, root: &str) -> BenchResult<f64> {
     .await
 }
 
-fn crate_file(file: &str) -> std::path::PathBuf {
+pub(super) fn crate_file(file: &str) -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(file)
 }
 
 /// Runs a program that prints its own duration in seconds, excluding startup. Returns that duration
 /// in milliseconds.
-async fn run_timed(program: &mut Command) -> BenchResult<f64> {
+pub(super) async fn run_timed(program: &mut Command) -> BenchResult<f64> {
     let output = program.output().await?;
     let stdout = String::from_utf8_lossy(&output.stdout);
     let seconds: f64 = stdout
