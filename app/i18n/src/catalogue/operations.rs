@@ -443,7 +443,7 @@ fn stall(stall: &Stall) -> String {
         FailureReason::DataRefused { error: Some(error) } => (PROBLEMS.describe)(error).message,
         cause => failure(cause),
     };
-    message!("{cause} It will try again by itself.", "{cause}操作会自动重试。")
+    message!("{cause} It will be tried again automatically.", "{cause}操作会自动重试。")
 }
 
 fn failure(failure: &FailureReason) -> String {
