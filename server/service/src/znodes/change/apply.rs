@@ -31,7 +31,7 @@ impl ZnodeService {
     ) -> Result<()> {
         let error = match session.write(writes, created).await {
             Ok(()) => return Ok(()),
-            Err(error) if is_lost(&error.cause) => error,
+            Err(error) if !error.is_refusal() => error,
             Err(error) => return Err(map_refusal(session, writes, error).await),
         };
         self.sessions.close_sessions(name);
@@ -61,7 +61,7 @@ impl ZnodeService {
     ) -> Result<()> {
         match session.delete_unchanged(deletes, skipped).await {
             Ok(()) => Ok(()),
-            Err(error) if is_lost(&error.cause) => {
+            Err(error) if !error.is_refusal() => {
                 self.sessions.close_sessions(name);
                 // A missing znode proves nothing here: a client may have deleted it.
                 let was_applied = if error.sent == 0 { Some(true) } else { None };
@@ -132,23 +132,6 @@ fn resolve_lost_response(
         )
         .with_source(error)),
     }
-}
-
-const fn is_lost(cause: &Cause) -> bool {
-    matches!(
-        cause,
-        Cause::ConnectionLoss
-            | Cause::SessionExpired
-            | Cause::SessionMoved
-            | Cause::ClientClosed
-            | Cause::NoHosts
-            | Cause::Timeout
-            | Cause::Throttled
-            | Cause::RuntimeInconsistent
-            | Cause::UnexpectedError(_)
-            | Cause::UnmarshalError { .. }
-            | Cause::Custom(_)
-    )
 }
 
 pub async fn map_refusal(session: &Session, writes: &[Write], error: WriteError) -> Error {
