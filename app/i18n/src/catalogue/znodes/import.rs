@@ -166,6 +166,12 @@ pub fn file_error(error: &ImportFileError) -> String {
             "Too many JSON values to hold at once. menagerie znodes import takes more.",
             "JSON 值过多，无法一次载入。menagerie znodes import 可导入更多。"
         ),
+        ImportFileError::TempFile { cause } => message!(
+            "Could not sort the znodes in a temporary file: {cause}. Check the temporary folder \
+             (TMPDIR), or import JSON lines, which need none.",
+            "无法在临时文件中对 znode 排序：{cause}。请检查临时文件夹（TMPDIR），或改为导入无需\
+             临时文件的 JSON Lines。"
+        ),
         ImportFileError::TooLarge { max } => message!(
             "More than {}. Split the file, or, if it isn't JSON lines, use menagerie znodes \
              import.",

@@ -211,8 +211,10 @@ pub enum ImportFileError {
         #[serde(rename = "most")]
         max: u64,
     },
-    /// More JSON values than fit into memory.
+    /// One znode has more JSON values than fit into memory.
     TooManyValues,
+    /// A temporary file for sorting failed, with the system's message.
+    TempFile { cause: String },
     /// A key that the file's format doesn't define.
     UnknownKey { key: String },
     /// A key that is missing, or has a value of another type.
