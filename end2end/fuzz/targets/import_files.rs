@@ -10,9 +10,9 @@ use menagerie_model::znodes::{ZnodePath, change::ZnodeInputError};
 use serde_json::Value;
 
 /// Small enough for the fuzzer to reach.
-const TIGHT: Limits = Limits { line: 2_000, in_memory: 2_000, total: 3_000 };
+const TIGHT: Limits = Limits { znode: 2_000, total: 3_000, ..WIDE };
 /// Large enough for any re-encoding of a file that is within `TIGHT`.
-const WIDE: Limits = Limits { line: 1 << 20, in_memory: 1 << 20, total: 1 << 24 };
+const WIDE: Limits = Limits::new(1 << 24);
 /// Errors are passed in URLs. They quote at most 200 characters, and JSON needs up to six bytes for
 /// each.
 const MAX_ERROR_BYTES: usize = 1_400;

@@ -1,24 +1,24 @@
 //! Parses import files for both the web UI and the CLI. Every format is converted to the JSON
 //! objects of Menagerie's export.
 //!
-//! JSON lines are streamed. Other formats are held in memory, because parents must come first.
+//! JSON lines are passed on as they come. The znodes of other formats are sorted first, because
+//! parents must precede their children. No format is held in memory as a whole.
 
+mod document;
 mod json;
 mod text;
+mod tree;
 mod zkui;
 
-use std::{collections::BTreeMap, io::Read, iter};
+use std::{io::Read, iter};
 
-use menagerie_model::znodes::{
-    ZnodePath,
-    change::{ImportFileError, ZnodeInputError},
-};
+use menagerie_model::znodes::change::{ImportFileError, MAX_DATA_BYTES, ZnodeInputError};
 use serde_json::Value;
 
 pub use self::json::Marks;
 use self::text::{Line, Lines};
 
-type Result<T> = std::result::Result<T, ZnodeInputError>;
+type Result<T, E = ZnodeInputError> = std::result::Result<T, E>;
 
 const ZKCLI_VERBS: [&str; 9] =
     ["create", "set", "setAcl", "addauth", "delete", "deleteall", "ls", "get", "connect"];
@@ -27,84 +27,60 @@ const ZKCLI_VERBS: [&str; 9] =
 pub struct ImportFile<'a> {
     /// Parents first. Ends after an error.
     pub znodes: Box<dyn Iterator<Item = Result<Value>> + 'a>,
-    /// Paths that were skipped because ZooKeeper reserves them.
+    /// The first paths that were skipped because ZooKeeper reserves them.
     pub skipped: Vec<String>,
 }
 
 /// Size limits in bytes, after decompression.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// Maximum size of a line.
-    pub line: usize,
-    /// Maximum size of a file that isn't JSON lines.
-    pub in_memory: usize,
-    /// Maximum size of any file.
+    /// Maximum size of the text of one znode.
+    pub znode: usize,
+    /// Memory for sorting. What exceeds it goes to temporary files.
+    pub sort_memory: usize,
+    /// Maximum size of the file.
     pub total: u64,
+}
+
+impl Limits {
+    /// Returns the limits of every import. Only `total` depends on where the znodes are kept.
+    pub const fn new(total: u64) -> Self {
+        // Escapes can double the data of an export, and the path and the ACL need room too.
+        Self { znode: 2 * MAX_DATA_BYTES + (1 << 20), sort_memory: 8 << 20, total }
+    }
 }
 
 /// Reads a file, detecting its format from the content. A file without znodes is an error.
 pub fn read<'a>(source: impl Read + 'a, limits: Limits) -> Result<ImportFile<'a>> {
-    let mut lines = Lines::new(source, limits)?.filter(|line| !line.as_ref().is_ok_and(is_comment));
+    let mut lines = Lines::new(source, limits)?;
     let first = lines.next().ok_or(ZnodeInputError::File(ImportFileError::Empty))??;
     let start = first.text.trim_start();
     let is_json = start.starts_with(['{', '[']) && !start.starts_with("[zk:");
     let is_zkui = start.starts_with('/') || start.starts_with("-/");
     if !is_json && !is_zkui {
-        return Err(unsupported_format(&first));
+        return Err(unsupported_format(&first.into_whole(limits)?));
     }
-    if is_json {
-        json::check_parsed_size(start, limits.in_memory)?;
-    }
-    let is_json_lines = json::is_export_line(start);
+    let is_json_lines = !first.is_cut(limits) && json::is_export_line(start, limits);
     let lines = iter::once(Ok(first)).chain(lines);
-    if is_json_lines {
-        let znodes = json::read_lines(lines, limits.in_memory);
-        let until_error = znodes.scan(false, |has_failed, znode| {
-            if *has_failed {
-                return None;
-            }
-            *has_failed = znode.is_err();
-            Some(znode)
-        });
-        return Ok(ImportFile { znodes: Box::new(until_error), skipped: Vec::new() });
+    if is_json && !is_json_lines {
+        return tree::sort(limits, |tree| document::read(lines, limits, tree));
     }
-    let lines = limit_bytes(lines, limits.in_memory);
-    let tree =
-        if is_json { json::read_document(lines, limits.in_memory)? } else { zkui::read(lines)? };
-    let (reserved, importable): (Vec<_>, Vec<_>) =
-        tree.0.into_iter().partition(|(path, _)| ZnodePath::is_reserved(path.as_str()));
-    if importable.is_empty() {
-        return Err(ZnodeInputError::File(ImportFileError::Empty));
+    let lines = lines.map(move |line| line?.into_whole(limits));
+    if is_zkui {
+        return tree::sort(limits, |tree| zkui::read(lines, tree));
     }
-    let skipped = reserved.into_iter().map(|(path, _)| path.into()).collect();
-    Ok(ImportFile { znodes: Box::new(importable.into_iter().map(|(_, znode)| Ok(znode))), skipped })
+    let znodes = Box::new(until_error(json::read_lines(lines, limits)));
+    Ok(ImportFile { znodes, skipped: Vec::new() })
 }
 
-/// Znodes by path. A parent is a prefix of its children, so it sorts before them.
-#[derive(Default)]
-struct Tree(BTreeMap<ZnodePath, Value>);
-
-impl Tree {
-    fn insert(&mut self, znode: Value) -> Result<()> {
-        let path = json::validate(&znode)?;
-        match self.0.get(&path) {
-            Some(earlier) if *earlier != znode => {
-                Err(ZnodeInputError::File(ImportFileError::Duplicate {
-                    path: shorten(path.as_str()),
-                }))
-            }
-            _ => {
-                self.0.insert(path, znode);
-                Ok(())
-            }
+fn until_error(znodes: impl Iterator<Item = Result<Value>>) -> impl Iterator<Item = Result<Value>> {
+    znodes.scan(false, |has_failed, znode| {
+        if *has_failed {
+            return None;
         }
-    }
-}
-
-/// Returns whether the line is blank, a comment or a Markdown fence.
-fn is_comment(line: &Line) -> bool {
-    let text = line.text.trim();
-    text.is_empty() || ["#", "//", "```"].iter().any(|start| text.starts_with(start))
+        *has_failed = znode.is_err();
+        Some(znode)
+    })
 }
 
 fn unsupported_format(first: &Line) -> ZnodeInputError {
@@ -118,18 +94,6 @@ fn unsupported_format(first: &Line) -> ZnodeInputError {
             line: first.number,
             error: Some(Box::new(ZnodeInputError::File(ImportFileError::Unknown))),
         };
-    })
-}
-
-fn limit_bytes(
-    lines: impl Iterator<Item = Result<Line>>,
-    max_bytes: usize,
-) -> impl Iterator<Item = Result<Line>> {
-    let mut bytes = 0;
-    lines.map(move |line| {
-        let line = line?;
-        bytes += line.text.len();
-        if bytes > max_bytes { Err(too_large(max_bytes as u64)) } else { Ok(line) }
     })
 }
 

@@ -13,7 +13,8 @@ use serde_json::Value;
 use super::{data_dir, folder};
 use crate::{Failure, progress};
 
-const LIMITS: Limits = Limits { line: 256 << 20, in_memory: 256 << 20, total: u64::MAX };
+/// The server limits the total, because that depends on where it keeps the upload.
+const LIMITS: Limits = Limits::new(u64::MAX);
 
 type Znodes = Box<dyn Iterator<Item = Result<ZnodeRecord, Failure>>>;
 

@@ -1,5 +1,5 @@
-//! JSON: Menagerie's own export, as lines, an array or indented objects, and the exports of
-//! ZooNavigator and zk-shell.
+//! Znodes in JSON: the objects of Menagerie's own export, also as lines, and those of ZooNavigator
+//! and zk-shell.
 
 use std::iter;
 
@@ -8,9 +8,9 @@ use menagerie_model::znodes::{
     Acl, ZnodePath,
     change::{ImportFileError, ZnodeInputError},
 };
-use serde_json::{Deserializer, Map, Value, json};
+use serde_json::{Map, Value, json};
 
-use super::{Line, Result, Tree, at_line, shorten};
+use super::{Limits, Line, Result, at_line, shorten, too_large};
 
 /// ZooKeeper's permissions: their letters, bits, and names in ZooNavigator.
 const PERMISSIONS: [(char, u64, &str); 5] = [
@@ -21,34 +21,55 @@ const PERMISSIONS: [(char, u64, &str); 5] = [
     ('a', 16, "admin"),
 ];
 
-/// Refuses JSON whose values would take more than 20 times the limit for its text, as a long list
-/// of tiny objects does.
-pub fn check_parsed_size(text: &str, max_text_bytes: usize) -> Result<()> {
-    let mut parsed_bytes = 0;
-    let mut is_in_string = false;
-    let mut bytes = text.bytes();
-    while let Some(byte) = bytes.next() {
+/// An estimate of the memory that JSON takes once it is parsed. A long list of tiny objects takes
+/// far more than its text.
+#[derive(Clone, Copy, Default)]
+pub struct ParsedSize {
+    string_bytes: usize,
+    value_bytes: usize,
+    is_in_string: bool,
+    is_escaped: bool,
+}
+
+impl ParsedSize {
+    /// Adds the next byte of the text.
+    pub const fn add(&mut self, byte: u8) {
+        self.string_bytes += self.is_in_string as usize;
         match byte {
-            b'\\' if is_in_string => drop(bytes.next()),
-            b'"' => is_in_string = !is_in_string,
-            _ if is_in_string => {}
+            _ if self.is_escaped => self.is_escaped = false,
+            b'\\' if self.is_in_string => self.is_escaped = true,
+            b'"' => self.is_in_string = !self.is_in_string,
+            _ if self.is_in_string => {}
             // Approximate sizes of a B-tree node, a new `Vec` and one more value.
-            b'{' => parsed_bytes += 640,
-            b'[' => parsed_bytes += 128,
-            b',' => parsed_bytes += 64,
+            b'{' => self.value_bytes += 640,
+            b'[' => self.value_bytes += 128,
+            b',' => self.value_bytes += 64,
             _ => {}
         }
     }
-    if parsed_bytes / 20 > max_text_bytes {
-        Err(ZnodeInputError::File(ImportFileError::TooManyValues))
-    } else {
-        Ok(())
+
+    /// Fails if this is too much for one znode.
+    pub const fn check(&self, limits: Limits) -> Result<()> {
+        if self.string_bytes > limits.znode {
+            Err(too_large(limits.znode as u64))
+        } else if self.value_bytes > limits.znode {
+            Err(ZnodeInputError::File(ImportFileError::TooManyValues))
+        } else {
+            Ok(())
+        }
     }
 }
 
+fn check_parsed_size(text: &str, limits: Limits) -> Result<()> {
+    let mut size = ParsedSize::default();
+    text.bytes().for_each(|byte| size.add(byte));
+    size.check(limits)
+}
+
 /// Returns whether `text` is a line of Menagerie's JSON lines export.
-pub fn is_export_line(text: &str) -> bool {
+pub fn is_export_line(text: &str, limits: Limits) -> bool {
     text.starts_with('{')
+        && check_parsed_size(text, limits).is_ok()
         && serde_json::from_str::<Value>(text).is_ok_and(|value| value.get("path").is_some())
 }
 
@@ -71,7 +92,7 @@ impl Marks {
     }
 
     /// Follows the znode's marks, and returns it without them.
-    fn remove_from(&mut self, mut znode: Value) -> Result<Value> {
+    pub fn remove_from(&mut self, mut znode: Value) -> Result<Value> {
         let [is_first, is_last] = ["first", "last"].map(|key| {
             znode.as_object_mut().and_then(|fields| fields.remove(key)) == Some(Value::Bool(true))
         });
@@ -92,17 +113,17 @@ impl Marks {
 /// Reads JSON lines. The caller must stop at the first error.
 pub fn read_lines(
     mut lines: impl Iterator<Item = Result<Line>>,
-    max_bytes: usize,
+    limits: Limits,
 ) -> impl Iterator<Item = Result<Value>> {
     let mut marks = Marks::default();
     iter::from_fn(move || match lines.next() {
-        Some(line) => Some(line.and_then(|line| marks.remove_from(read_line(&line, max_bytes)?))),
+        Some(line) => Some(line.and_then(|line| marks.remove_from(read_line(&line, limits)?))),
         None => marks.check_end().err().map(Err),
     })
 }
 
-fn read_line(line: &Line, max_bytes: usize) -> Result<Value> {
-    check_parsed_size(&line.text, max_bytes).map_err(|error| at_line(line.number, error))?;
+fn read_line(line: &Line, limits: Limits) -> Result<Value> {
+    check_parsed_size(&line.text, limits).map_err(|error| at_line(line.number, error))?;
     let znode: Value = serde_json::from_str(line.text.trim())
         .map_err(|_| ZnodeInputError::Line { line: line.number, error: None })?;
     validate(&znode).map_err(|error| at_line(line.number, error))?;
@@ -120,7 +141,9 @@ pub fn validate(znode: &Value) -> Result<ZnodePath> {
             | ("null" | "keepData" | "first" | "last", Value::Bool(_)) => true,
             ("text", Value::String(_)) => znode["base64"].is_null(),
             ("base64", Value::String(text)) => {
-                STANDARD.decode(text.split_ascii_whitespace().collect::<String>()).is_ok()
+                // Only text with whitespace is copied.
+                STANDARD.decode(text).is_ok()
+                    || STANDARD.decode(text.split_ascii_whitespace().collect::<String>()).is_ok()
             }
             ("sequence", number) => {
                 number.as_u64().is_some_and(|number| u32::try_from(number).is_ok())
@@ -149,69 +172,9 @@ pub fn validate(znode: &Value) -> Result<ZnodePath> {
     Ok(path)
 }
 
-/// Reads one JSON value, or several in a row.
-pub fn read_document(lines: impl Iterator<Item = Result<Line>>, max_bytes: usize) -> Result<Tree> {
-    let mut text = String::new();
-    let mut line_numbers = Vec::new();
-    for line in lines {
-        let line = line?;
-        text.extend([line.text.as_str(), "\n"]);
-        line_numbers.push(line.number);
-    }
-    check_parsed_size(&text, max_bytes)?;
-    let mut entries = Entries::default();
-    for value in Deserializer::from_str(&text).into_iter::<Value>() {
-        let value = value.map_err(|error| {
-            let line = line_numbers
-                .get(error.line().saturating_sub(1))
-                .or(line_numbers.last())
-                .copied()
-                .unwrap_or(1);
-            ZnodeInputError::Json { line, column: error.column() as u32 }
-        })?;
-        entries.read(value).map_err(|error| ZnodeInputError::Entry {
-            number: entries.count + 1,
-            error: Box::new(error),
-        })?;
-    }
-    entries.marks.check_end()?;
-    Ok(entries.tree)
-}
-
-#[derive(Default)]
-struct Entries {
-    tree: Tree,
-    count: u32,
-    marks: Marks,
-}
-
-impl Entries {
-    /// Adds the znodes in `value` recursively. serde_json limits the depth.
-    fn read(&mut self, value: Value) -> Result<()> {
-        match value {
-            Value::Array(items) => items.into_iter().try_for_each(|item| self.read(item)),
-            Value::Object(fields) if fields.contains_key("path") => self.add(fields.into()),
-            // ZooNavigator: `h` is a znode, and `t` lists its children.
-            Value::Object(mut fields) if fields.contains_key("h") => {
-                self.add(from_zoonavigator(&fields["h"])?)?;
-                fields.remove("t").map_or(Ok(()), |children| self.read(children))
-            }
-            Value::Object(fields) if fields.keys().all(|key| key.starts_with('/')) => {
-                fields.iter().try_for_each(|(path, znode)| self.add(from_zk_shell(path, znode)?))
-            }
-            _ => Err(ZnodeInputError::File(ImportFileError::Unknown)),
-        }
-    }
-
-    fn add(&mut self, znode: Value) -> Result<()> {
-        self.tree.insert(self.marks.remove_from(znode)?)?;
-        self.count += 1;
-        Ok(())
-    }
-}
-
-fn from_zoonavigator(head: &Value) -> Result<Value> {
-    let fields = check_keys(head, "h", &["path", "data", "acl"])?;
+/// Converts the `h` of a node of ZooNavigator.
+pub fn from_zoonavigator(head: Value) -> Result<Value> {
+    let mut fields = check_keys(head, "h", &["path", "data", "acl"])?;
     let entry = |entry: &Value| {
         let names: Vec<&str> =
             entry["permissions"].as_array()?.iter().map(Value::as_str).collect::<Option<_>>()?;
@@ -225,15 +188,14 @@ fn from_zoonavigator(head: &Value) -> Result<Value> {
             letters.collect::<Option<String>>()?
         ))
     };
-    Ok(json!({
-        "path": head["path"],
-        "base64": base64(fields, "data")?,
-        "acl": acl(fields, "acl", entry)?,
-    }))
+    let base64 = take_base64(&mut fields, "data")?;
+    let mut znode = json!({ "path": fields.get("path"), "acl": acl(&fields, "acl", entry)? });
+    znode["base64"] = base64.into();
+    Ok(znode)
 }
 
-fn from_zk_shell(path: &str, znode: &Value) -> Result<Value> {
-    let fields = check_keys(znode, path, &["content", "acls"])?;
+pub fn from_zk_shell(path: &str, znode: Value) -> Result<Value> {
+    let mut fields = check_keys(znode, path, &["content", "acls"])?;
     let entry = |entry: &Value| {
         let bits = entry["perms"].as_u64()?;
         let letters: String = PERMISSIONS
@@ -247,27 +209,27 @@ fn from_zk_shell(path: &str, znode: &Value) -> Result<Value> {
             entry["id"]["id"].as_str()?
         ))
     };
-    Ok(json!({
-        "path": path,
-        "base64": base64(fields, "content")?,
-        "acl": acl(fields, "acls", entry)?,
-    }))
+    let base64 = take_base64(&mut fields, "content")?;
+    let mut znode = json!({ "path": path, "acl": acl(&fields, "acls", entry)? });
+    znode["base64"] = base64.into();
+    Ok(znode)
 }
 
 /// Returns the object's fields. Rejects unknown keys, because they may hold data that would be
 /// lost.
-fn check_keys<'a>(value: &'a Value, name: &str, known: &[&str]) -> Result<&'a Map<String, Value>> {
-    let fields = value.as_object().ok_or_else(|| invalid_value(name))?;
+fn check_keys(value: Value, name: &str, known: &[&str]) -> Result<Map<String, Value>> {
+    let Value::Object(fields) = value else { return Err(invalid_value(name)) };
     match fields.keys().find(|key| !known.contains(&key.as_str())) {
         Some(key) => Err(ZnodeInputError::File(ImportFileError::UnknownKey { key: shorten(key) })),
         None => Ok(fields),
     }
 }
 
-fn base64<'a>(fields: &'a Map<String, Value>, key: &str) -> Result<&'a str> {
-    match fields.get(key) {
-        None | Some(Value::Null) => Ok(""),
-        Some(Value::String(text)) if STANDARD.decode(text).is_ok() => Ok(text),
+/// Moves the data out of the object, because `json!` would copy it.
+fn take_base64(fields: &mut Map<String, Value>, key: &str) -> Result<String> {
+    match fields.remove(key) {
+        None | Some(Value::Null) => Ok(String::new()),
+        Some(Value::String(text)) if STANDARD.decode(&text).is_ok() => Ok(text),
         Some(_) => Err(invalid_value(key)),
     }
 }

@@ -6,10 +6,18 @@ use serde_json::json;
 
 use super::*;
 
-const LIMITS: Limits = Limits { line: 100_000, in_memory: 100_000, total: 1_000_000 };
+const LIMITS: Limits = Limits { znode: 100_000, sort_memory: 8 << 20, total: 1_000_000 };
 
 fn znodes(bytes: &[u8]) -> Result<Vec<Value>> {
-    read(bytes, LIMITS)?.znodes.collect()
+    znodes_within(bytes, LIMITS)
+}
+
+fn znodes_within(bytes: &[u8], limits: Limits) -> Result<Vec<Value>> {
+    read(bytes, limits)?.znodes.collect()
+}
+
+fn at_entry(number: u32, error: ImportFileError) -> ZnodeInputError {
+    ZnodeInputError::Entry { number, error: Box::new(ZnodeInputError::File(error)) }
 }
 
 fn sample(name: &str) -> Result<Vec<Value>> {
@@ -149,7 +157,9 @@ fn text_is_unchanged_wherever_a_read_ends() {
 fn limits_count_unpacked_bytes() {
     assert_eq!(znodes(&gzip(&b"\n".repeat(2_000_000))), Err(too_large(LIMITS.total)));
     assert_eq!(znodes(&gzip(&b"x".repeat(2_000_000))), Err(at_line(1, too_large(100_000))));
-    assert_eq!(znodes(&b"/a=b=1\n".repeat(20_000)), Err(too_large(100_000)));
+    assert_eq!(znodes(&gzip(&b" ".repeat(2_000_000))), Err(at_line(1, too_large(100_000))));
+    let long_lines = format!("/a=b={}\n", "x".repeat(50_000)).repeat(30);
+    assert_eq!(znodes(long_lines.as_bytes()), Err(too_large(LIMITS.total)));
 }
 
 #[test]
@@ -167,7 +177,8 @@ proptest! {
     #[test]
     fn encoding_and_layout_do_not_affect_znodes(
         texts in prop::collection::vec(any::<String>(), 1..5),
-        layout in 0..3,
+        layout in 0..4,
+        sort_memory in prop::sample::select(&[0, LIMITS.sort_memory][..]),
         line_end in prop::sample::select(&["\n", "\r\n", "\r"][..]),
         mark in prop::sample::select(&["", "\u{feff}"][..]),
         encoding in 0..3,
@@ -180,6 +191,7 @@ proptest! {
         let text = match layout {
             0 => expected.iter().map(|znode| format!("{znode}\n")).collect(),
             1 => expected.iter().map(|znode| format!("{znode:#}\n")).collect(),
+            2 => json!(expected.iter().rev().collect::<Vec<_>>()).to_string(),
             _ => format!("{:#}", json!(expected)),
         };
         // UTF-16 is recognised by its mark.
@@ -190,20 +202,113 @@ proptest! {
             1 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
             _ => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
         };
-        prop_assert_eq!(znodes(&if is_packed { gzip(&bytes) } else { bytes }), Ok(expected));
+        let bytes = if is_packed { gzip(&bytes) } else { bytes };
+        prop_assert_eq!(znodes_within(&bytes, Limits { sort_memory, ..LIMITS }), Ok(expected));
     }
 }
 
 #[test]
-fn many_tiny_objects_are_rejected_before_parsing() {
-    let limits = Limits { line: 2_000_000, in_memory: 2_000_000, total: 4_000_000 };
-    for separator in [",", ",\n"] {
-        let objects = format!("[{}]", vec![r#"{"a":0}"#; 200_000].join(separator));
-        assert_eq!(
-            read(objects.as_bytes(), limits).err(),
-            Some(ZnodeInputError::File(ImportFileError::TooManyValues))
-        );
+fn oversized_znode_is_refused_with_its_line() {
+    let many_values = json!({ "path": "/b", "acl": vec![json!({ "a": 0 }); 1_000] });
+    let long_text = json!({ "path": "/b", "text": "x".repeat(LIMITS.znode) });
+    for (znode, error) in [
+        (many_values, ZnodeInputError::File(ImportFileError::TooManyValues)),
+        (long_text, too_large(LIMITS.znode as u64)),
+    ] {
+        for file in [
+            format!("{{\"path\":\"/a\"}}\n{znode}"),
+            format!("# note\n{znode}"),
+            format!("[{{\"path\":\"/a\"}},\n{znode}]"),
+            format!("[\n{{\"h\":{znode}}}]"),
+            format!("{{\n\"/b\":{znode}}}"),
+        ] {
+            assert_eq!(znodes(file.as_bytes()), Err(at_line(2, error.clone())), "{file:.40}");
+        }
     }
-    let braces = json!([{ "path": "/a", "text": "{\",".repeat(400_000) }]).to_string();
-    assert_eq!(read(braces.as_bytes(), limits).unwrap().znodes.count(), 1);
+}
+
+#[test]
+fn braces_in_text_do_not_count_as_values() {
+    let file = json!([{ "path": "/a", "text": "{\",".repeat(20_000) }]).to_string();
+    assert_eq!(znodes(file.as_bytes()).unwrap().len(), 1);
+}
+
+#[test]
+fn document_on_one_long_line_is_unchanged() {
+    // A piece that starts like a comment or a byte order mark is data.
+    for text in ["#", " ", "\u{feff}", "\u{20bb7}名"] {
+        let znode = |n| json!({ "path": format!("/{n:02}"), "text": text.repeat(5_000) });
+        let expected: Vec<Value> = (0..25).map(znode).collect();
+        let file = format!("\u{feff}{}\r\n# note\r\n[]", json!(expected));
+        assert!(file.len() > LIMITS.znode);
+        assert!(znodes(file.as_bytes()) == Ok(expected), "{text}");
+    }
+}
+
+#[test]
+fn syntax_error_in_or_after_a_long_line_names_its_position() {
+    let start = format!("# note\n[{}", "[],".repeat(100_000));
+    for (end, line, column) in [("?", 2, 300_002), ("\r\n// note\r\n ?", 4, 2), ("\n", 2, 300_001)]
+    {
+        let file = format!("{start}{end}");
+        assert_eq!(znodes(file.as_bytes()), Err(ZnodeInputError::Json { line, column }), "{end}");
+    }
+}
+
+#[test]
+fn errors_in_a_document_name_the_entry() {
+    let duplicate = ImportFileError::Duplicate { path: "/a".into() };
+    for (file, error) in [
+        (r#"[{"path":"/a"},{"path":"/a","text":"x"}]"#, duplicate.clone()),
+        (r#"{"/a":{}} {"/a":{"content":"eA=="}}"#, duplicate),
+        (r#"[{"path":"/a"},7]"#, ImportFileError::Unknown),
+        (r#"[{"path":"/a"},{"t":[]}]"#, ImportFileError::Unknown),
+        (r#"{"/a":{},"b":{}}"#, ImportFileError::Unknown),
+        (
+            r#"[{"path":"/a"},{"t":[],"path":"/b"}]"#,
+            ImportFileError::UnknownKey { key: "t".into() },
+        ),
+    ] {
+        assert_eq!(znodes(file.as_bytes()), Err(at_entry(2, error)), "{file}");
+    }
+}
+
+#[test]
+fn order_and_repetition_do_not_affect_znodes() {
+    for (file, plain) in [
+        (r#"{"t":[{"h":{"path":"/a/b"}}],"h":{"path":"/a"}}"#, r#"{"/a":{},"/a/b":{}}"#),
+        (r#"{"/a":{"content":"eA=="},"/a":{}}"#, r#"{"/a":{}}"#),
+        (r#"[{"path":"/a"},{},[{"path":"/a"}]]"#, r#"{"path":"/a"}"#),
+        ("/a/b=c=1\n/=a=2\n/a/b=c=1", "/=a=2\n/a/b=c=1"),
+    ] {
+        assert_eq!(znodes(file.as_bytes()).unwrap(), znodes(plain.as_bytes()).unwrap(), "{file}");
+    }
+}
+
+#[test]
+fn implied_parents_are_limited() {
+    let line = format!("{}=leaf=1", "/d".repeat(2_000));
+    assert_eq!(znodes(line.as_bytes()), Err(at_line(1, too_large(LIMITS.total))));
+}
+
+#[test]
+fn path_that_is_too_long_to_sort_is_refused() {
+    let line = format!("/={}=1", "n".repeat(1 << 20));
+    let error = ZnodeInputError::TooLong { bytes: (1 << 20) + 1, max: 1 << 20 };
+    assert_eq!(znodes_within(line.as_bytes(), Limits::new(u64::MAX)), Err(at_line(1, error)));
+}
+
+#[test]
+fn spilled_znodes_are_sorted_and_checked_for_duplicates() {
+    let limits = Limits { sort_memory: 64 << 10, ..LIMITS };
+    let mut file: String =
+        (0..5_000).map(|n| n * 37 % 5_000).map(|n| format!("/a=n{n:04}={n}\n")).collect();
+    let leaves =
+        (0..5_000).map(|n| json!({ "path": format!("/a/n{n:04}"), "text": n.to_string() }));
+    let expected = iter::once(json!({ "path": "/a", "keepData": true })).chain(leaves).collect();
+    assert!(znodes_within(file.as_bytes(), limits) == Ok(expected));
+
+    file.push_str("/a=n0000=other");
+    let duplicate = ZnodeInputError::File(ImportFileError::Duplicate { path: "/a/n0000".into() });
+    assert_eq!(znodes_within(file.as_bytes(), limits), Err(at_line(5_001, duplicate)));
 }

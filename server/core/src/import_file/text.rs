@@ -1,4 +1,4 @@
-//! Splits a text file into lines. Handles gzip and all line endings.
+//! Splits a text file into lines. Handles gzip and all line endings, and leaves out comments.
 
 use std::io::{self, BufRead, BufReader, Cursor, Read, Take};
 
@@ -11,15 +11,40 @@ use crate::text::{self, DecodingReader};
 
 /// Long enough to include tar's magic number.
 const HEAD_BYTES: u64 = 512;
+/// The size of the pieces in which the rest of a cut line is read.
+const PIECE_BYTES: usize = 64 << 10;
+const BYTE_ORDER_MARK: char = '\u{feff}';
 const GZIP_MAGIC: &[u8] = &[0x1f, 0x8b];
 const ENCRYPTED_MAGIC: &[u8] = b"menagerie-enc-";
 const ARCHIVE_MAGICS: [&[u8]; 5] =
     [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh", b"7z\xbc\xaf"];
 
+/// A line without its end. One that exceeds [`Limits::znode`] is cut, and its rest follows in
+/// pieces with the same number.
 pub struct Line {
     /// Counted from 1.
     pub number: u32,
     pub text: String,
+}
+
+impl Line {
+    pub const fn is_cut(&self, limits: Limits) -> bool {
+        self.text.len() > limits.znode
+    }
+
+    /// Fails if the line is cut.
+    pub fn into_whole(self, limits: Limits) -> Result<Self> {
+        if self.is_cut(limits) {
+            return Err(at_line(self.number, too_large(limits.znode as u64)));
+        }
+        Ok(self)
+    }
+
+    /// Returns whether the line is blank, a comment or a Markdown fence.
+    fn is_comment(&self) -> bool {
+        let text = self.text.trim();
+        text.is_empty() || ["#", "//", "```"].iter().any(|start| text.starts_with(start))
+    }
 }
 
 /// The bytes after decompression, up to one more than [`Limits::total`].
@@ -32,6 +57,8 @@ pub struct Lines<'a> {
     number: u32,
     /// Whether the last line ended with a CR, so that a following LF belongs to it.
     is_after_cr: bool,
+    /// Whether the line that is being read was cut, and has more pieces.
+    is_in_line: bool,
 }
 
 impl<'a> Lines<'a> {
@@ -49,7 +76,21 @@ impl<'a> Lines<'a> {
             limits,
             number: 0,
             is_after_cr: false,
+            is_in_line: false,
         })
+    }
+
+    fn read_content(&mut self) -> Result<Option<Line>> {
+        if self.is_in_line {
+            return Ok(Some(Line { number: self.number, text: self.read_piece(PIECE_BYTES)? }));
+        }
+        while let Some(line) = self.read_line()? {
+            if !line.is_comment() {
+                return Ok(Some(line));
+            }
+            line.into_whole(self.limits)?;
+        }
+        Ok(None)
     }
 
     fn read_line(&mut self) -> Result<Option<Line>> {
@@ -57,40 +98,40 @@ impl<'a> Lines<'a> {
         if self.is_after_cr && self.fill_buffer()?.starts_with(b"\n") {
             self.text.consume(1);
         }
-        let mut bytes = Vec::new();
-        let line_end = self.read_to_line_end(&mut bytes)?;
-        if line_end.is_none() && bytes.is_empty() {
+        if self.fill_buffer()?.is_empty() {
             return Ok(None);
         }
-        self.is_after_cr = line_end == Some(b'\r');
-        let mut text = String::from_utf8(bytes).map_err(|_| self.encoding_error())?;
-        // Concatenated files have byte order marks in the middle too.
-        if text.starts_with('\u{feff}') {
+        // Concatenated files have byte order marks in the middle too. A cut line must still exceed
+        // the limit without its mark.
+        let mut text = self.read_piece(self.limits.znode + BYTE_ORDER_MARK.len_utf8())?;
+        if text.starts_with(BYTE_ORDER_MARK) {
             text.remove(0);
         }
         Ok(Some(Line { number: self.number, text }))
     }
 
-    /// Appends the rest of the line, and returns the CR or LF that ends it.
-    fn read_to_line_end(&mut self, line: &mut Vec<u8>) -> Result<Option<u8>> {
-        loop {
-            let buffered = self.fill_buffer()?;
-            if buffered.is_empty() {
-                return Ok(None);
+    /// Reads to the end of the line, or stops between two characters soon after `max_bytes`.
+    fn read_piece(&mut self, max_bytes: usize) -> Result<String> {
+        let mut piece = Vec::new();
+        self.is_in_line = false;
+        while let buffered @ [next, ..] = self.fill_buffer()? {
+            let starts_character = next & 0xc0 != 0x80;
+            if piece.len() > max_bytes && starts_character {
+                self.is_in_line = true;
+                break;
             }
             let length =
                 buffered.iter().position(|byte| b"\r\n".contains(byte)).unwrap_or(buffered.len());
             let line_end = buffered.get(length).copied();
-            line.extend_from_slice(&buffered[..length]);
+            piece.extend_from_slice(&buffered[..length]);
             self.text.consume(length);
-            if line.len() > self.limits.line {
-                return Err(at_line(self.number, too_large(self.limits.line as u64)));
-            }
-            if line_end.is_some() {
+            if let Some(line_end) = line_end {
                 self.text.consume(1);
-                return Ok(line_end);
+                self.is_after_cr = line_end == b'\r';
+                break;
             }
         }
+        String::from_utf8(piece).map_err(|_| self.encoding_error())
     }
 
     /// Returns the next decoded bytes, or none at the end of the file.
@@ -118,7 +159,7 @@ impl Iterator for Lines<'_> {
     type Item = Result<Line>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        self.read_line().transpose()
+        self.read_content().transpose()
     }
 }
 

@@ -444,14 +444,18 @@ async fn secret_tree_has_no_undo_and_stays_out_of_the_backup_folder() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn file_above_2_mb_is_imported_by_rest_and_by_page() {
+async fn large_file_is_imported_by_rest_and_by_page() {
     let fixture = Fixture::new("uploaded").await;
     let before = fixture.fill().await;
     let (_, file) = fixture.command("export", &[&fixture.path("/t")]).await;
     assert!(file.len() > 2_500_000, "{}", file.len());
 
     let url = format!("{}/znode/uploads", fixture.ensemble_url);
-    let request = fixture.editor.request("POST", &url).body(file.clone());
+    // An array on one line, with children before their parents.
+    let lines: Vec<&str> = file.lines().rev().collect();
+    let array = format!("[{}]", lines.join(","));
+    let array = array.replace(r#","first":true"#, "").replace(r#","last":true"#, "");
+    let request = fixture.editor.request("POST", &url).body(array);
     let request = request.header("content-type", "application/octet-stream");
     let (status, upload) = status_and_json(request.send().await.unwrap()).await;
     assert_eq!(status, 201, "{upload}");

@@ -42,11 +42,10 @@ pub const ZNODE_IMPORT: ZnodeImportMessages = ZnodeImportMessages {
     file_hint: |max| {
         let limit = message!("of at most {} unpacked", "解压后最多 {}", bytes(max));
         message!(
-            "An export or backup of Menagerie (JSON lines) {limit}, or one of ZooNavigator, \
-             zk-shell or zkui of at most 2 MB. For a larger one of those, or a folder, use \
-             menagerie znodes import.",
-            "Menagerie 的导出或备份（JSON Lines），{limit}；或 ZooNavigator、zk-shell、zkui \
-             的导出，最多 2 MB。后者更大时，或导入文件夹时，请使用 menagerie znodes import。"
+            "An export or backup of Menagerie, or an export of ZooNavigator, zk-shell or zkui, \
+             {limit}. For a folder, use menagerie znodes import.",
+            "Menagerie 的导出或备份，或 ZooNavigator、zk-shell、zkui 的导出，{limit}。\
+             导入文件夹时，请使用 menagerie znodes import。"
         )
     },
     file_kept: text!(
@@ -163,8 +162,8 @@ pub fn file_error(error: &ImportFileError) -> String {
             )
         }
         ImportFileError::TooManyValues => message!(
-            "Too many JSON values to hold at once. menagerie znodes import takes more.",
-            "JSON 值过多，无法一次载入。menagerie znodes import 可导入更多。"
+            "Too many JSON values for one znode. Check that the file is an export of znodes.",
+            "单个 znode 的 JSON 值过多。请确认该文件是 znode 的导出。"
         ),
         ImportFileError::TempFile { cause } => message!(
             "Could not sort the znodes in a temporary file: {cause}. Check the temporary folder \
@@ -172,12 +171,9 @@ pub fn file_error(error: &ImportFileError) -> String {
             "无法在临时文件中对 znode 排序：{cause}。请检查临时文件夹（TMPDIR），或改为导入无需\
              临时文件的 JSON Lines。"
         ),
-        ImportFileError::TooLarge { max } => message!(
-            "More than {}. Split the file, or, if it isn't JSON lines, use menagerie znodes \
-             import.",
-            "超过 {}。请拆分文件；如果它不是 JSON Lines，也可使用 menagerie znodes import。",
-            bytes(*max)
-        ),
+        ImportFileError::TooLarge { max } => {
+            message!("More than {}. Split the file.", "超过 {}。请拆分文件。", bytes(*max))
+        }
         ImportFileError::UnknownKey { key } => {
             message!(
                 "Unknown key “{key}”. Menagerie's keys are path, text, base64, null, acl and \

@@ -21,7 +21,7 @@ use menagerie_model::{
     timestamp::DAY,
     znodes::{
         ZnodePath,
-        change::{ImportFileError, MAX_DATA_BYTES, ZnodeInputError},
+        change::{ImportFileError, ZnodeInputError},
     },
 };
 use menagerie_store::{PartKind, Spool};
@@ -46,11 +46,7 @@ use crate::{
 /// The limits on an upload, unpacked.
 const MAX_BYTES_IN_STORE: u64 = 100_000_000_000;
 const MAX_BYTES_IN_DATABASE: u64 = 4_000_000_000;
-/// A file of another kind than JSON lines is held in memory.
-const MAX_DOCUMENT_BYTES: usize = 2_000_000;
-const MAX_LINE_BYTES: usize = 2 * MAX_DATA_BYTES;
 const KEPT_PER_ACCOUNT: u32 = 8;
-const MAX_LISTED_SKIPPED: usize = 10;
 const PIPE_BYTES: usize = 256 << 10;
 
 /// Each upload takes a thread and a few parts of memory. Further ones wait.
@@ -94,9 +90,8 @@ impl ZnodeService {
         to: Option<ZnodePath>,
     ) -> Result<Upload> {
         cx.authorize(Verb::ZnodeWrite, name)?;
-        let total = self.max_upload_bytes(name);
+        let limits = Limits::new(self.max_upload_bytes(name));
         let _permit = UPLOADS.acquire().await;
-        let limits = Limits { line: MAX_LINE_BYTES, in_memory: MAX_DOCUMENT_BYTES, total };
         let (mut pipe, source) = tokio::io::duplex(PIPE_BYTES);
         let (sender, mut receiver) = mpsc::channel(1);
         let source = SyncIoBridge::new(source);
@@ -254,7 +249,7 @@ fn parse_file(
     limits: Limits,
     sender: &mpsc::Sender<Vec<Record>>,
 ) -> Result<Vec<String>, ZnodeInputError> {
-    let mut file = import_file::read(io::BufReader::with_capacity(PIPE_BYTES, source), limits)?;
+    let file = import_file::read(io::BufReader::with_capacity(PIPE_BYTES, source), limits)?;
     let mut znodes = file.znodes.peekable();
     while znodes.peek().is_some() {
         let (mut batch, mut bytes) = (Vec::new(), 0);
@@ -270,7 +265,6 @@ fn parse_file(
             break;
         }
     }
-    file.skipped.truncate(MAX_LISTED_SKIPPED);
     Ok(file.skipped)
 }
 
