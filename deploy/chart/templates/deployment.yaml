@@ -54,7 +54,7 @@ spec:
             preStop:
               sleep: {seconds: 5}
           {{- end }}
-          {{- /* Uploaded backups wait in /tmp. */}}
+          {{- /* Uploaded backups wait in /tmp, and large imports are sorted there. */}}
           {{- $mounts := .Values.volumeMounts | default list }}
           {{- $volumes := .Values.volumes | default list }}
           {{- $hasTmp := false }}

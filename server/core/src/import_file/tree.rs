@@ -27,6 +27,8 @@ use super::{ImportFile, Limits, Result, json, shorten, too_large, until_error};
 const MAX_LISTED_SKIPPED: usize = 10;
 /// The B-tree holds several paths in memory. By default, ZooKeeper refuses longer ones anyway.
 const MAX_PATH_BYTES: u64 = 1 << 20;
+/// The temporary folder also holds backups.
+const MAX_SORTED_BYTES: u64 = 4_000_000_000;
 const INDEX: TableDefinition<&str, Place> = TableDefinition::new("places");
 
 /// The start and the end of a znode in [`Records`]. A parent that is only implied has none.
@@ -48,7 +50,7 @@ pub fn sort(
         index: transaction.open_table(INDEX).map_err(spill_error)?,
         records: &mut records,
         implied_bytes: 0,
-        max_implied_bytes: limits.total,
+        max_bytes: limits.total.min(MAX_SORTED_BYTES),
     })?;
     transaction.commit().map_err(spill_error)?;
 
@@ -81,7 +83,7 @@ pub struct Tree<'a> {
     records: &'a mut Records,
     /// The total length of implied paths. One long line can imply thousands of them.
     implied_bytes: u64,
-    max_implied_bytes: u64,
+    max_bytes: u64,
 }
 
 /// A moment between two insertions.
@@ -103,6 +105,9 @@ impl Tree<'_> {
             return Err(ZnodeInputError::TooLong { bytes, max: MAX_PATH_BYTES });
         }
         let place = self.records.append(znode).map_err(spill_error)?;
+        if place.1 > MAX_SORTED_BYTES {
+            return Err(too_large(MAX_SORTED_BYTES));
+        }
         let earlier = self.index.insert(path.as_str(), Some(place)).map_err(spill_error)?;
         if let Some((start, end)) = earlier.and_then(|earlier| earlier.value())
             && replaces_since.is_none_or(|since| start < since.0)
@@ -123,8 +128,8 @@ impl Tree<'_> {
             && self.index.get(parent.as_str()).map_err(spill_error)?.is_none()
         {
             self.implied_bytes += parent.as_str().len() as u64;
-            if self.implied_bytes > self.max_implied_bytes {
-                return Err(too_large(self.max_implied_bytes));
+            if self.implied_bytes > self.max_bytes {
+                return Err(too_large(self.max_bytes));
             }
             self.index.insert(parent.as_str(), None).map_err(spill_error)?;
             next = parent.parent();
