@@ -46,8 +46,28 @@ impl Shell {
 
     /// Runs the command. Returns the exit code with stdout on success, and with stderr otherwise.
     pub async fn run(&self, arguments: &[&str]) -> (i32, String) {
-        let mut command = self.command(&self.program);
-        let output = tokio::task::block_in_place(|| command.args(arguments).output().unwrap());
+        self.run_until(arguments, std::future::pending()).await
+    }
+
+    /// Like [`Self::run`], but presses Ctrl C once `moment` has come.
+    pub async fn run_until(
+        &self,
+        arguments: &[&str],
+        moment: impl Future<Output = ()>,
+    ) -> (i32, String) {
+        let mut command = tokio::process::Command::from(self.command(&self.program));
+        command.args(arguments).stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        let child = command.kill_on_drop(true).spawn().unwrap();
+        let id = child.id().unwrap().to_string();
+        let interrupt = async {
+            moment.await;
+            Command::new("kill").args(["-INT", &id]).status().unwrap();
+            std::future::pending().await
+        };
+        let output = tokio::select! {
+            output = child.wait_with_output() => output.unwrap(),
+            never = interrupt => never,
+        };
         let text = if output.status.success() { output.stdout } else { output.stderr };
         (output.status.code().unwrap(), String::from_utf8(text).unwrap())
     }

@@ -31,7 +31,7 @@ pub struct Recording {
     at: Timestamp,
     token: String,
     /// Responses, keyed by REST path.
-    answers: BTreeMap<String, Value>,
+    pub answers: BTreeMap<String, Value>,
 }
 
 /// Moves what expires or falls due forward by the age of the recording, so that the server leaves

@@ -29,7 +29,7 @@ struct RecordingWithTenants {
 #[tokio::test(flavor = "multi_thread")]
 async fn released_database_keeps_its_tenant_address_and_move() {
     let file = File::open(repository("end2end/released/answers-c78db390.json.gz")).unwrap();
-    let RecordingWithTenants { recording, tenants } =
+    let RecordingWithTenants { mut recording, tenants } =
         serde_json::from_reader(GzDecoder::new(file)).unwrap();
     let database = restore_and_migrate("database-0072.sql.gz", &recording).await;
 
@@ -39,6 +39,9 @@ async fn released_database_keeps_its_tenant_address_and_move() {
     })
     .await;
 
+    // That release went on showing the count of a pass that had ended.
+    let moves = recording.answers.get_mut("/ensembles/by_address/billing/zk/moves").unwrap();
+    moves["items"][0]["progress"] = json!(0);
     // The move's source doesn't run here, so its clients are unknown.
     assert_recorded_responses(
         &server,

@@ -28,7 +28,13 @@ fn breaking_changes(old: &Value, new: &Value) -> Vec<String> {
     for section in ["paths", "components", "security"] {
         compare(&format!("/{section}"), &old[section], &new[section], &mut breaks);
     }
-    for name in request_schemas(old) {
+    let in_responses = schemas_in(old, "responses");
+    for name in schemas_in(old, "requestBody") {
+        // A request may need fewer fields than before.
+        if !in_responses.contains(&name) {
+            breaks
+                .retain(|text| !text.starts_with(&format!("/components/schemas/{name}/required")));
+        }
         let required = |document: &Value| {
             document["components"]["schemas"][&name]["required"]
                 .as_array()
@@ -83,14 +89,14 @@ fn compare(pointer: &str, old: &Value, new: &Value, breaks: &mut Vec<String>) {
     }
 }
 
-/// Lists the names of the schemas that request bodies use, directly or indirectly.
-fn request_schemas(document: &Value) -> Vec<String> {
+/// Lists the names of the schemas that this part of the operations uses, directly or indirectly.
+fn schemas_in(document: &Value, part: &str) -> Vec<String> {
     let operations = document["paths"]
         .as_object()
         .unwrap()
         .values()
         .flat_map(|item| item.as_object().unwrap().values());
-    let mut pending: Vec<&Value> = operations.map(|operation| &operation["requestBody"]).collect();
+    let mut pending: Vec<&Value> = operations.map(|operation| &operation[part]).collect();
     let mut names = Vec::new();
     while let Some(value) = pending.pop() {
         match value {

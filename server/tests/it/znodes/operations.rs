@@ -27,6 +27,7 @@ use crate::{
         postgres::TestDatabase,
         preview::upload_id,
         process::ServerProcess,
+        shell::Shell,
         test_server::{TestServer, config},
         users::{api_client, signed_in_user, status_and_json},
     },
@@ -231,6 +232,25 @@ async fn aborted_move_is_undone_exactly() {
 
     fixture.undo_last("/moved").await;
     assert_eq!((fixture.summarize("/t").await, fixture.bytes("/moved").await), (before, None));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn ctrl_c_aborts_a_copy_and_names_its_undo() {
+    let fixture = Fixture::new("ctrl-c").await;
+    fixture.fill().await;
+    fixture.stall(Moment::BeforeSecondPart).await;
+    let shell = Shell::new(&fixture.server.url, &fixture.editor.secret);
+    let ensemble = fixture.ensemble_url.trim_start_matches("/ensembles/");
+    let (from, to) = (fixture.path("/t"), fixture.path("/copy"));
+    let copy = ["znodes", "copy", ensemble, &from, &to, "--reason", "x"];
+    let (code, output) = shell.run_until(&copy, fixture.wait_for_stall()).await;
+    fixture.end_stall().await;
+    let copied = fixture.summarize("/copy").await[0].as_u64().unwrap();
+    assert!(code == 1 && output.contains(&format!("made {copied} of {ZNODES}")), "{output}");
+
+    let (_, advice) = output.split_once("Undo it with: menagerie ").expect(&output);
+    let (code, output) = shell.run(&advice.split_whitespace().collect::<Vec<_>>()).await;
+    assert_eq!((code, fixture.bytes("/copy").await), (0, None), "{output}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

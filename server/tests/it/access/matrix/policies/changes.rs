@@ -102,7 +102,7 @@ pub const CHANGES: &[Change] = &[
         verb: Verb::ZnodeWrite,
         stage: WithZnodes,
         plans: &[],
-        form: ("/ensembles/{e}/znodes/import", r#"lines={"path":"/t/b","text":"new"}"#),
+        form: ("/ensembles/{e}/znodes/import", r#"file={"path":"/t/b","text":"new"}"#),
         rest: Some((
             "/api/v1/ensembles/{e}/znode/import",
             r#"{"znodes":[{"path":"/t/b","text":"new"}],"reason":"x"}"#,
