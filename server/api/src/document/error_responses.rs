@@ -288,11 +288,12 @@ pub(super) fn all() -> Vec<ErrorResponse> {
         response(
             "Away",
             503,
-            "Postgres, a cluster or an ensemble is unreachable, or Menagerie is still starting. \
-             Nothing was changed, unless `operation` names one that has started.",
+            "Postgres, the backup store, a cluster or an ensemble is unreachable, or Menagerie is \
+             still starting. Nothing was changed, unless `operation` names one that has started.",
             vec![
                 AppError::Starting,
                 AppError::CannotRecord,
+                AppError::BackupStoreUnavailable,
                 AppError::OperationUnseen { operation: operation() },
                 AppError::ClusterUnreachable { cluster: "alpha".into() },
                 AppError::EnsembleUnreachable { name: ensemble() },
