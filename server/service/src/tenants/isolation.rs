@@ -82,13 +82,6 @@ impl TenantService {
                     .flatten()
                     .any(|rules| !rules.acls);
         guards.extend(skips_acls.then(|| Guard::blocks(SharingFact::AclsSkipped)));
-        if security.pods.is_empty() || security.pods.values().any(|pod| !pod.requires_sasl) {
-            let clients = self.clients.list_without_sasl(&status.name, &security.template).await?;
-            guards.extend(
-                (!clients.is_empty())
-                    .then(|| Guard::blocks(SharingFact::ClientsLockedOut { clients })),
-            );
-        }
         let mut known: Vec<ZnodePath> =
             self.rows_on(&status.uid).into_iter().map(|row| row.tenant.chroot).collect();
         known.extend(security.template.has_tenant_logins().then(tenants_root));
@@ -102,6 +95,14 @@ impl TenantService {
         let mut paths = Box::pin(listing)
             .await
             .ok_or_debug("could not read the root of an ensemble to share")?;
+        // This comes second: a session that Menagerie is still opening looks like a client's.
+        if security.pods.is_empty() || security.pods.values().any(|pod| !pod.requires_sasl) {
+            let clients = self.clients.list_without_sasl(&status.name, &security.template).await?;
+            guards.extend(
+                (!clients.is_empty())
+                    .then(|| Guard::blocks(SharingFact::ClientsLockedOut { clients })),
+            );
+        }
         let has_more = paths.len() > MAX_LISTED_PATHS;
         paths.truncate(MAX_LISTED_PATHS);
         guards.extend(
