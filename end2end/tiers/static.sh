@@ -41,7 +41,7 @@ scripts() {
   check ruff '*.py' ruff check --no-cache
   check eslint '*.ts *.mjs' eslint --config end2end/eslint.config.mjs --max-warnings 0
   # Types are checked in source only, not in tests.
-  check mypy '*.py :!*/tests/*' mypy --strict --cache-dir /dev/null
+  check mypy '*.py :!*/tests/*' mypy --strict --python-version "$(cat .python-version)" --cache-dir /dev/null
   check tsc '*.ts :!*/tests/*' tsc --noEmit --strict --skipLibCheck --target esnext --module esnext --moduleResolution bundler --typeRoots end2end/node_modules/@types
 }
 
