@@ -3,18 +3,13 @@
 use leptos::prelude::*;
 use menagerie_model::{
     Operation,
-    actions::data::{DataChange, znodes::ZnodeIntent},
+    actions::data::{DataAction, DataChange, znodes::ZnodeIntent},
     operations::{FailureReason, OperationState, StepCount, StepRecord},
 };
 use menagerie_routes as routes;
 use menagerie_view::operations::OperationPage;
 
-use crate::{
-    adaptations::erased,
-    components::VerdictPanel,
-    i18n::{messages, punctuation},
-    ui::Shape,
-};
+use crate::{adaptations::erased, components::VerdictPanel, i18n::messages, ui::Shape};
 
 pub fn verdict(page: &OperationPage) -> AnyView {
     let text = &messages().operation;
@@ -32,7 +27,7 @@ pub fn verdict(page: &OperationPage) -> AnyView {
                     <a class="btn" href=href>
                         {label}
                     </a>
-                    {hint.and(punctuation().space)}
+                    {hint.and(Some(" "))}
                     {hint}
                 </p>
             }
@@ -63,16 +58,26 @@ struct Link {
     hint: Option<&'static str>,
 }
 
-/// Links to the operation that has ended this one, or else to the selected znode.
+/// Links to the operation that has ended this one, or else to a znode that lists its change.
 fn next_link(operation: &Operation) -> Option<Link> {
     if let Some(FailureReason::Superseded { by }) = &operation.failure {
         let href = routes::operation(by).to_string();
         return Some(Link { href, label: messages().problem.see_operation, hint: None });
     }
     let change = &operation.plan.intent.data()?.change;
-    let DataChange::Znodes(ZnodeIntent { path: Some(path), .. }) = change else { return None };
+    let DataChange::Znodes(ZnodeIntent { action, path: Some(path), verbs, .. }) = change else {
+        return None;
+    };
     let text = &messages().operation;
-    let href = routes::znode(&operation.row.ensemble, path.as_str()).to_string();
+    let (target, label) = match action {
+        DataAction::DeleteZnode => (path.parent()?, messages().problem.open_parent),
+        DataAction::CopyZnode | DataAction::MoveZnode => {
+            let (_, to) = verbs.iter().find(|(_, subtree)| subtree != path)?;
+            (to.clone(), text.to_znode)
+        }
+        _ => (path.clone(), text.to_znode),
+    };
+    let href = routes::znode(&operation.row.ensemble, target.as_str()).to_string();
     let hint = (!operation.row.state.is_open()).then_some(text.undo_hint);
-    Some(Link { href, label: text.to_znode, hint })
+    Some(Link { href, label, hint })
 }
