@@ -15,7 +15,6 @@
 //!   only in Postgres, encrypted.
 
 mod change;
-mod compare;
 mod plan;
 mod reader;
 pub(super) mod restore;
@@ -26,7 +25,13 @@ mod spool;
 mod start;
 mod totals;
 mod upload;
+mod write_planner;
 mod writer;
+
+/// The names by which the sources import the planner.
+mod compare {
+    pub use super::write_planner::{Existing, WritePlanner as Comparer};
+}
 
 pub(crate) use self::upload::Origin;
 pub(super) use self::{

@@ -100,29 +100,29 @@ impl BackupService {
             send(batch)?;
             Ok(permit)
         });
-        let mut comparer = Comparer {
+        let mut finder = DifferenceFinder {
             session,
             comparison: PastComparison::default(),
             hasher: RandomState::new(),
             past_paths: Vec::new(),
         };
-        let (permit, compared) = tokio::join!(read_past, comparer.compare_past(receiver));
+        let (permit, compared) = tokio::join!(read_past, finder.compare_past(receiver));
         compared.map_err(|error| ZnodeAccessError::from(error).into_error(name, &root))?;
         let _permit = permit.map_err(read_error)?;
-        comparer.find_created(name, &root).await?;
-        comparer.keep_first_rows();
-        Ok(comparer.comparison)
+        finder.find_created(name, &root).await?;
+        finder.keep_first_rows();
+        Ok(finder.comparison)
     }
 }
 
-struct Comparer {
+struct DifferenceFinder {
     session: Session,
     comparison: PastComparison,
     hasher: RandomState,
     past_paths: Vec<u64>,
 }
 
-impl Comparer {
+impl DifferenceFinder {
     async fn compare_past(&mut self, mut batches: mpsc::Receiver<Batch>) -> Result<(), ReadError> {
         while let Some(batch) = batches.recv().await {
             let (paths, data): (Vec<ZnodePath>, Vec<Option<Vec<u8>>>) = batch.into_iter().unzip();

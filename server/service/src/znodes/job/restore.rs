@@ -1,5 +1,5 @@
 //! Writes a backup into an ensemble, one batch at a time. The target is empty and the backup stays,
-//! so the records go from the comparer to the writer without a spool or an undo.
+//! so the records go from the planner to the writer without a spool or an undo.
 //!
 //! A znode's ACL may prevent Menagerie from creating its children or reading it back. Such a znode
 //! is created with an extra entry for a login that only this restore has, and gets its original ACL
@@ -25,8 +25,8 @@ use secrecy::SecretString;
 use super::{
     Totals,
     change::{Batch, PlannedWrite},
-    compare::{Comparer, Existing},
     source::Read,
+    write_planner::{Existing, WritePlanner},
     writer::Writer,
 };
 use crate::{
@@ -48,7 +48,7 @@ pub struct RestoreTarget<'a> {
     session: Session,
     /// The ZooKeeper identity of the stored credentials.
     identity: Arc<Identity>,
-    comparer: Comparer,
+    planner: WritePlanner,
     /// The znodes that it has created.
     pub created: u64,
     /// Whether a znode was created, or a create request has an unknown outcome.
@@ -72,7 +72,7 @@ impl<'a> RestoreTarget<'a> {
             name,
             identity: session.identity.clone(),
             session,
-            comparer: Comparer::new(Existing::Keep),
+            planner: WritePlanner::new(Existing::Keep),
             created: 0,
             may_have_written: false,
         })
@@ -193,7 +193,7 @@ impl<'a> RestoreTarget<'a> {
             other => return other,
         }
         // It counts on writes that were dropped with the error.
-        self.comparer = Comparer::new(Existing::Keep);
+        self.planner = WritePlanner::new(Existing::Keep);
         let paths: Vec<ZnodePath> = records.iter().map(|record| record.path.clone()).collect();
         let are_kept = self.session.read_each(&paths, |_, outcome| Ok(keeps(&outcome))).await?;
         let kept: Vec<Record> = records
@@ -207,9 +207,9 @@ impl<'a> RestoreTarget<'a> {
     /// Returns what the znodes lack, and how many have the data of their records.
     async fn compare_all(&mut self, records: Vec<Record>) -> Read<(Batch, u64)> {
         let (mut all, mut totals) = (Batch::default(), Totals::default());
-        self.comparer.add(records);
-        while !self.comparer.needs_records() {
-            let batch = self.comparer.next(&self.session, &mut totals).await?;
+        self.planner.add(records);
+        while !self.planner.needs_records() {
+            let batch = self.planner.next(&self.session, &mut totals).await?;
             all.changes.extend(batch.changes);
             all.counters.extend(batch.counters);
         }

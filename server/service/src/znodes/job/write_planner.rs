@@ -1,5 +1,5 @@
-//! Compares records with the znodes that they are to become, and yields the writes that are
-//! needed. Imports, copies and moves all go through it.
+//! Reads the znodes that records are to become, and plans the writes that are needed. Imports,
+//! copies, moves and portable restores all go through it.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -51,7 +51,7 @@ enum Known {
 }
 
 /// A znode as a record meets it.
-enum Present {
+enum Counterpart {
     Missing,
     Same(Stat),
     /// Its data is kept only if the record replaces it, and the batch has room.
@@ -68,12 +68,12 @@ struct TableVersions {
     expected: Option<i32>,
 }
 
-pub struct Comparer {
+pub struct WritePlanner {
     existing: Existing,
     /// Records that wait, the next one last.
     queue: Vec<Record>,
     /// The znodes of the next of them.
-    read: HashMap<ZnodePath, Present>,
+    read: HashMap<ZnodePath, Counterpart>,
     known: HashMap<ZnodePath, Known>,
     known_bytes: usize,
     /// Most znodes share it with the one before.
@@ -84,7 +84,7 @@ pub struct Comparer {
     written_tables: HashMap<ZnodePath, TableVersions>,
 }
 
-impl Comparer {
+impl WritePlanner {
     pub fn new(existing: Existing) -> Self {
         Self {
             existing,
@@ -128,7 +128,7 @@ impl Comparer {
         Ok(())
     }
 
-    /// Compares some of the records that wait.
+    /// Plans the writes for some of the records that wait.
     pub async fn next(&mut self, session: &Session, totals: &mut Totals) -> Read<Batch> {
         let mut batch = Batch::default();
         let mut expected_versions = Vec::new();
@@ -143,12 +143,12 @@ impl Comparer {
             let Some(record) = self.queue.pop() else { break };
             totals.read += 1;
             let expected = versions::expected_by(&record);
-            let present = self.read.remove(&record.path).unwrap_or(Present::Missing);
-            let is_kept =
-                matches!(present, Present::Different { .. }) && self.existing != Existing::Replace;
+            let counterpart = self.read.remove(&record.path).unwrap_or(Counterpart::Missing);
+            let is_kept = matches!(counterpart, Counterpart::Different { .. })
+                && self.existing != Existing::Replace;
             expected_versions.extend(expected.filter(|_| !is_kept));
             let earlier = batch.changes.len();
-            self.compare(session, record, present, &mut batch, totals).await?;
+            self.plan(session, record, counterpart, &mut batch, totals).await?;
             bytes += batch.changes[earlier..].iter().map(Change::bytes).sum::<usize>();
         }
         for (table, version) in expected_versions {
@@ -162,7 +162,7 @@ impl Comparer {
     }
 
     /// Reads the znodes of the next records.
-    async fn read_ahead(&self, session: &Session) -> Read<HashMap<ZnodePath, Present>> {
+    async fn read_ahead(&self, session: &Session) -> Read<HashMap<ZnodePath, Counterpart>> {
         // A repeated path is read again when its turn comes.
         let mut seen = HashSet::new();
         let next = self.queue.iter().rev().take(READ_AHEAD);
@@ -175,23 +175,23 @@ impl Comparer {
                 ReadOutcome::Data(data, stat)
                     if record.has_data(data.as_deref()) && !record.is_ahead_of(&stat) =>
                 {
-                    Some(Present::Same(stat))
+                    Some(Counterpart::Same(stat))
                 }
                 ReadOutcome::Data(data, stat) => {
                     let left = room.checked_sub(data.as_ref().map_or(0, Vec::len));
                     room = left.unwrap_or(0);
-                    Some(Present::Different { stat, data: left.map(|_| data) })
+                    Some(Counterpart::Different { stat, data: left.map(|_| data) })
                 }
-                ReadOutcome::NotFound | ReadOutcome::Children(_) => Some(Present::Missing),
+                ReadOutcome::NotFound | ReadOutcome::Children(_) => Some(Counterpart::Missing),
                 ReadOutcome::Denied => None,
             })
         };
         session.pause_if_busy().await?;
         let states = session.read_each(&paths, classify).await?;
         let mut read = HashMap::new();
-        for (path, present) in paths.into_iter().zip(states) {
-            match present {
-                Some(present) => drop(read.insert(path, present)),
+        for (path, counterpart) in paths.into_iter().zip(states) {
+            match counterpart {
+                Some(counterpart) => drop(read.insert(path, counterpart)),
                 None if self.existing == Existing::Refuse => {
                     return Err(ZnodeAccessError::blocked(&path, ZnodeBlocker::Exists));
                 }
@@ -201,11 +201,11 @@ impl Comparer {
         Ok(read)
     }
 
-    async fn compare(
+    async fn plan(
         &mut self,
         session: &Session,
         record: Record,
-        present: Present,
+        counterpart: Counterpart,
         batch: &mut Batch,
         totals: &mut Totals,
     ) -> Read<()> {
@@ -224,15 +224,15 @@ impl Comparer {
             }
             return Ok(());
         }
-        let stat = match &present {
-            Present::Missing => return self.create(session, record, batch, totals).await,
+        let stat = match &counterpart {
+            Counterpart::Missing => return self.create(session, record, batch, totals).await,
             _ if self.existing == Existing::Refuse => {
                 return Err(ZnodeAccessError::blocked(&record.path, ZnodeBlocker::Exists));
             }
-            Present::Same(stat) | Present::Different { stat, .. } => stat.clone(),
+            Counterpart::Same(stat) | Counterpart::Different { stat, .. } => stat.clone(),
         };
         self.remember(&record.path, Known::Exists);
-        let Present::Different { data, .. } = present else {
+        let Counterpart::Different { data, .. } = counterpart else {
             totals.same += 1;
             self.raise_counter(&record, &stat, batch, totals);
             return Ok(());
