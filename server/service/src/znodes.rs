@@ -14,6 +14,7 @@ mod child_table;
 pub(crate) mod chroot;
 mod closed_parent;
 pub(crate) mod compare;
+pub(crate) mod comparer;
 mod compression;
 mod counters;
 pub mod display;

@@ -7,7 +7,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use menagerie_model::{
     tenants::thaw_acl,
     znodes::change::ZnodeInputError,
-    znodes::{Acl, Stat, ZnodePath, cmp_walk_order, versions::kept_version},
+    znodes::{Acl, ZnodePath, cmp_walk_order, versions::kept_version},
 };
 use menagerie_view::znodes::change::action::ZnodeAction;
 use menagerie_zookeeper::{
@@ -20,7 +20,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use tokio::time::Instant;
 
-use super::{ZnodeAccessError, acl_bytes, change::is_forbidden, join_within_bytes, mask_digests};
+use super::{
+    ZnodeAccessError, acl_bytes,
+    change::is_forbidden,
+    comparer::{Data, Version, Wanted},
+    join_within_bytes, mask_digests,
+};
 
 /// The limits for one batch.
 const MAX_BATCH_ZNODES: usize = 500;
@@ -114,14 +119,18 @@ impl Record {
         (self.sequence > 0).then(|| Counter { parent: self.path.clone(), next: self.sequence })
     }
 
-    /// Returns whether `data` matches this record.
-    pub fn has_data(&self, data: Option<&[u8]>) -> bool {
-        self.keeps_data || self.data.as_deref() == data || (self.may_be_null && data.is_none())
-    }
-
-    /// Returns whether an existing znode lacks the record's version.
-    pub fn is_ahead_of(&self, stat: &Stat) -> bool {
-        !self.keeps_data && self.version.is_some_and(|version| version > stat.version)
+    /// Returns what an existing znode should be. That keeps its own ACL.
+    pub(super) fn as_wanted(&self) -> Wanted<'_> {
+        let counter = Wanted { sequence: self.sequence, ..Wanted::default() };
+        if self.keeps_data {
+            return counter;
+        }
+        let data = self.data.as_deref();
+        Wanted {
+            data: if self.may_be_null { Data::OrNull(data) } else { Data::Exactly(data) },
+            version: self.version.map_or(Version::Any, Version::AtLeast),
+            ..counter
+        }
     }
 
     /// Serialises the record as a JSON line. Readable data is written as text, other data as

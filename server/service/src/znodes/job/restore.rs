@@ -35,6 +35,7 @@ use crate::{
     znodes::{
         Record, ZnodeAccessError, ZnodeService,
         change::{map_refusal, quota_writes},
+        comparer::{self, Present, Wanted},
         counters, join_limited,
     },
 };
@@ -279,7 +280,10 @@ impl<'a> RestoreTarget<'a> {
             read => read.map_err(|error| self.map_error(error))?,
         };
         if is_open_to_anyone(&acl) || !is_open_to_anyone(&current) {
-            return Ok(current == acl);
+            let wanted = Wanted { acl: Some(acl.as_slice()), ..Wanted::default() };
+            let present =
+                Present { acl: Some(current.as_slice()), ..Present::without_acl(None, &stat) };
+            return Ok(!comparer::compare(&wanted, &present).has_other_acl);
         }
         self.write(vec![to_acl_write(path, acl, stat.aversion)]).await.map(|()| true)
     }

@@ -23,7 +23,10 @@ use super::{
     totals::Totals,
 };
 use crate::znodes::{
-    Record, ZnodeAccessError, acl_bytes, change::require_unmasked, is_client_znode, versions,
+    Record, ZnodeAccessError, acl_bytes,
+    change::require_unmasked,
+    comparer::{self, Present},
+    is_client_znode, versions,
 };
 
 /// The memory for the znodes that are known to exist, or to be created. One that is forgotten costs
@@ -53,11 +56,14 @@ enum Known {
 /// A znode as a record meets it.
 enum Counterpart {
     Missing,
-    Same(Stat),
+    Same {
+        missing_steps: u32,
+    },
     /// Its data is kept only if the record replaces it, and the batch has room.
     Different {
         stat: Stat,
         data: Option<Option<Vec<u8>>>,
+        missing_steps: u32,
     },
 }
 
@@ -172,15 +178,18 @@ impl WritePlanner {
         let classify = |index: usize, outcome| {
             let record: &Record = records[index];
             Ok(match outcome {
-                ReadOutcome::Data(data, stat)
-                    if record.has_data(data.as_deref()) && !record.is_ahead_of(&stat) =>
-                {
-                    Some(Counterpart::Same(stat))
-                }
                 ReadOutcome::Data(data, stat) => {
-                    let left = room.checked_sub(data.as_ref().map_or(0, Vec::len));
-                    room = left.unwrap_or(0);
-                    Some(Counterpart::Different { stat, data: left.map(|_| data) })
+                    let present = Present::without_acl(data.as_deref(), &stat);
+                    let mismatch = comparer::compare(&record.as_wanted(), &present);
+                    let missing_steps = mismatch.missing_steps;
+                    if mismatch.needs_data_write() {
+                        let left = room.checked_sub(data.as_ref().map_or(0, Vec::len));
+                        room = left.unwrap_or(0);
+                        let data = left.map(|_| data);
+                        Some(Counterpart::Different { stat, data, missing_steps })
+                    } else {
+                        Some(Counterpart::Same { missing_steps })
+                    }
                 }
                 ReadOutcome::NotFound | ReadOutcome::Children(_) => Some(Counterpart::Missing),
                 ReadOutcome::Denied => None,
@@ -224,17 +233,19 @@ impl WritePlanner {
             }
             return Ok(());
         }
-        let stat = match &counterpart {
+        let missing_steps = match &counterpart {
             Counterpart::Missing => return self.create(session, record, batch, totals).await,
             _ if self.existing == Existing::Refuse => {
                 return Err(ZnodeAccessError::blocked(&record.path, ZnodeBlocker::Exists));
             }
-            Counterpart::Same(stat) | Counterpart::Different { stat, .. } => stat.clone(),
+            Counterpart::Same { missing_steps } | Counterpart::Different { missing_steps, .. } => {
+                *missing_steps
+            }
         };
         self.remember(&record.path, Known::Exists);
-        let Counterpart::Different { data, .. } = counterpart else {
+        let Counterpart::Different { stat, data, .. } = counterpart else {
             totals.same += 1;
-            self.raise_counter(&record, &stat, batch, totals);
+            self.raise_counter(&record, missing_steps, batch, totals);
             return Ok(());
         };
         totals.add_difference(
@@ -247,7 +258,7 @@ impl WritePlanner {
             totals.add_conflict(record.path);
             return Ok(());
         }
-        self.raise_counter(&record, &stat, batch, totals);
+        self.raise_counter(&record, missing_steps, batch, totals);
         if self.existing == Existing::Keep {
             totals.add_conflict(record.path);
             return Ok(());
@@ -354,11 +365,10 @@ impl WritePlanner {
     fn raise_counter(
         &mut self,
         record: &Record,
-        stat: &Stat,
+        steps: u32,
         batch: &mut Batch,
         totals: &mut Totals,
     ) {
-        let steps = record.sequence.saturating_sub(stat.next_sequence());
         if steps > 0 {
             self.note_counter(&record.path, steps, totals);
             batch.counters.extend(record.counter());

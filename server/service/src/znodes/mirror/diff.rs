@@ -142,7 +142,7 @@ impl<'a> Diff<'a> {
     }
 
     fn create(&mut self, source: Znode) {
-        self.keep(&source, 0);
+        self.keep(&source, source.sequence);
         let version = if source.keeps_version && source.stat.version <= MAX_VERSION {
             source.stat.version
         } else {
@@ -156,8 +156,8 @@ impl<'a> Diff<'a> {
     }
 
     fn update(&mut self, source: Znode, target: &Znode) {
-        let has_other_data = !source.has_data_of(target);
-        let has_other_acl = source.acl != target.acl;
+        let mismatch = source.compare(target);
+        let (has_other_data, has_other_acl) = (mismatch.needs_data_write(), mismatch.has_other_acl);
         if has_other_data {
             keep_oldest(&mut self.differences.oldest_data, source.stat.mzxid, &source.path);
         }
@@ -182,7 +182,7 @@ impl<'a> Diff<'a> {
             self.push(to_delete(target));
             return self.create(source);
         }
-        self.keep(&source, target.sequence);
+        self.keep(&source, mismatch.missing_steps);
         if has_other_data {
             let is_reachable = source.keeps_version
                 && source.stat.version > present
@@ -231,12 +231,9 @@ impl<'a> Diff<'a> {
         self.push(Write::Set { path, data, version: last, czxid, final_version: None });
     }
 
-    fn keep(&mut self, source: &Znode, target_sequence: u32) {
+    fn keep(&mut self, source: &Znode, missing_steps: u32) {
         let counter = Counter { parent: source.path.clone(), next: source.sequence };
-        self.ancestors.push(Ancestor::Kept {
-            counter,
-            missing_steps: source.sequence.saturating_sub(target_sequence),
-        });
+        self.ancestors.push(Ancestor::Kept { counter, missing_steps });
     }
 
     fn close_ancestor(&mut self) {

@@ -30,9 +30,10 @@ impl Tree {
                     // its zxid is after a restore.
                     let may_have_changed =
                         is_late(&source.stat) || target.stat.mzxid <= target_zxid;
-                    if (may_have_changed && !source.has_data_of(&target))
-                        || source.acl != target.acl
-                        || source.sequence > target.sequence
+                    let mismatch = source.compare(&target);
+                    if (may_have_changed && mismatch.needs_data_write())
+                        || mismatch.has_other_acl
+                        || mismatch.missing_steps > 0
                     {
                         late.push(source.path);
                     }

@@ -14,6 +14,7 @@ use super::{Tree, is_quota, to_error};
 use crate::znodes::{
     MAX_CONCURRENT_READS, ZnodeAccessError,
     compare::{Pair, next_pair},
+    comparer::{self, Data, Mismatch, Present, Version, Wanted},
 };
 
 /// The znode of one path in the source and in the target.
@@ -32,10 +33,25 @@ pub struct Znode {
 }
 
 impl Znode {
-    /// Returns whether `target` has the same data, and the same version if that matters.
-    pub fn has_data_of(&self, target: &Self) -> bool {
-        self.data == target.data
-            && (!self.keeps_version || self.stat.version == target.stat.version)
+    /// Returns how `target` differs from this znode of the source.
+    pub fn compare(&self, target: &Self) -> Mismatch {
+        let wanted = Wanted {
+            data: Data::Exactly(self.data.as_deref()),
+            version: if self.keeps_version {
+                Version::Exactly(self.stat.version)
+            } else {
+                Version::Any
+            },
+            acl: Some(self.acl.as_slice()),
+            sequence: self.sequence,
+        };
+        let present = Present {
+            data: target.data.as_deref(),
+            version: target.stat.version,
+            acl: Some(target.acl.as_slice()),
+            sequence: target.sequence,
+        };
+        comparer::compare(&wanted, &present)
     }
 }
 
