@@ -22,8 +22,9 @@ use tokio::time::Instant;
 pub(crate) use self::cursor::{Cursor, Pair, next_pair};
 use super::{
     ImportOptions, ImportSource, ImportSummary, MAX_CONCURRENT_READS, Origin, Outcome, Record,
-    ZnodeAccessError, ZnodeService, is_client_znode, is_digest_hidden, mask_digests, parse_cursor,
-    parse_path,
+    ZnodeAccessError, ZnodeService,
+    comparer::{self, Present, Wanted},
+    is_client_znode, is_digest_hidden, mask_digests, parse_cursor, parse_path,
 };
 use crate::boxed;
 
@@ -192,15 +193,16 @@ async fn compare_page(
         }
         page.read += 1;
         let [left, right] = [left, right]
-            .map(|step| if let Some(Step::Found(znode)) = step { Some(znode.data) } else { None });
-        if left != right {
-            let bytes = |side: Option<Option<Vec<u8>>>| {
-                side.map(|data| data.map_or(0, |bytes| bytes.len() as u64))
-            };
+            .map(|step| if let Some(Step::Found(znode)) = step { Some(znode) } else { None });
+        let is_same = left.as_ref().zip(right.as_ref()).is_some_and(|(left, right)| {
+            let present = Present::without_acl(right.data.as_deref(), &right.stat);
+            !comparer::compare(&Wanted::only_data(left.data.as_deref()), &present).has_other_data
+        });
+        if !is_same {
             page.rows.push(Difference {
                 relative_path: relative_path.clone(),
-                bytes: bytes(left),
-                other_bytes: bytes(right),
+                bytes: left.map(|znode| znode.bytes().len() as u64),
+                other_bytes: right.map(|znode| znode.bytes().len() as u64),
             });
         }
         // The root's relative path is empty, so it can't be the cursor for the next page.

@@ -30,6 +30,7 @@ use crate::{
     znodes::{
         ZnodeAccessError,
         compare::{Cursor, MAX_ROWS, is_selected},
+        comparer::{self, Present, Wanted},
         parse_path,
     },
 };
@@ -186,15 +187,16 @@ fn compare_znode(
     live: ReadOutcome,
 ) -> Option<Difference> {
     let other_bytes = match live {
-        ReadOutcome::Data(live, _) if live.as_deref() == past => {
-            counts.same += 1;
-            return None;
-        }
         ReadOutcome::Denied => {
             counts.denied += 1;
             return None;
         }
-        ReadOutcome::Data(live, _) => {
+        ReadOutcome::Data(live, stat) => {
+            let present = Present::without_acl(live.as_deref(), &stat);
+            if !comparer::compare(&Wanted::only_data(past), &present).has_other_data {
+                counts.same += 1;
+                return None;
+            }
             counts.changed += 1;
             Some(size(live.as_deref()))
         }

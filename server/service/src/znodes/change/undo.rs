@@ -29,7 +29,11 @@ use crate::{
     admission::Admission,
     boxed,
     znodes::ZnodeService,
-    znodes::{Outcome, job::Submission},
+    znodes::{
+        Outcome,
+        comparer::{self, Present, Version, Wanted},
+        job::Submission,
+    },
 };
 
 /// How far the leader's clock may be ahead of Menagerie's.
@@ -200,17 +204,19 @@ async fn keep_missing(
     for (write, result) in writes.into_iter().zip(results) {
         if result == StatResult::NotFound {
             missing.push(write);
-        } else if let Write::Create { path, data, final_version: final_version @ Some(_), .. } =
-            write
-        {
+        } else if let Write::Create { path, data, final_version: Some(version), .. } = write {
             let (present, stat) = session.data_and_stat(&path).await?;
-            if present == data && Some(stat.version) < final_version {
+            let wanted =
+                Wanted { version: Version::AtLeast(version), ..Wanted::only_data(data.as_deref()) };
+            let mismatch =
+                comparer::compare(&wanted, &Present::without_acl(present.as_deref(), &stat));
+            if mismatch.has_other_version && !mismatch.has_other_data {
                 missing.push(Write::Set {
                     path,
                     data,
                     version: stat.version,
                     czxid: Some(stat.czxid),
-                    final_version,
+                    final_version: Some(version),
                 });
             }
         }
