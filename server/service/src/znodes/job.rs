@@ -28,11 +28,6 @@ mod upload;
 mod write_planner;
 mod writer;
 
-/// The names by which the sources import the planner.
-mod compare {
-    pub use super::write_planner::{Existing, WritePlanner as Comparer};
-}
-
 pub(crate) use self::upload::Origin;
 pub(super) use self::{
     plan::{SURVEY_TIMEOUT, Surveys},

@@ -26,15 +26,15 @@ use crate::znodes::{
     job::{
         ImportChoices, Records, Upload,
         change::Batch,
-        compare::{Comparer, Existing},
         upload::expired,
+        write_planner::{Existing, WritePlanner},
     },
     substitute_hidden_digests,
 };
 
 pub struct Import<'a> {
     records: RecordReader<'a>,
-    comparer: Comparer,
+    planner: WritePlanner,
 }
 
 /// Yields the records as they are to be written.
@@ -122,21 +122,21 @@ impl<'a> RecordReader<'a> {
 impl<'a> Import<'a> {
     pub fn new(records: RecordReader<'a>) -> Self {
         let existing = if records.choices.replace { Existing::Replace } else { Existing::Keep };
-        Self { records, comparer: Comparer::new(existing) }
+        Self { records, planner: WritePlanner::new(existing) }
     }
 }
 
 #[async_trait]
 impl Source for Import<'_> {
     async fn next(&mut self, reading: &mut Reading) -> Read<Option<Batch>> {
-        if self.comparer.needs_records() {
+        if self.planner.needs_records() {
             let Some(records) = self.records.next().await? else {
-                self.comparer.finish(&mut reading.totals)?;
+                self.planner.finish(&mut reading.totals)?;
                 return Ok(None);
             };
-            self.comparer.add(records);
+            self.planner.add(records);
         }
-        self.comparer.next(&reading.session, &mut reading.totals).await.map(Some)
+        self.planner.next(&reading.session, &mut reading.totals).await.map(Some)
     }
 }
 

@@ -30,7 +30,7 @@ use crate::znodes::{
     job::{
         Shown,
         change::{BATCH_BYTES, BATCH_ZNODES, Batch, Change},
-        compare::{Comparer, Existing},
+        write_planner::{Existing, WritePlanner},
     },
     join_within_bytes,
 };
@@ -262,7 +262,7 @@ pub struct SubtreeCopy {
     /// An export of the copy would reveal digests that an export of the source hides.
     may_copy_digests: bool,
     queue: VecDeque<WalkEntry>,
-    comparer: Comparer,
+    planner: WritePlanner,
 }
 
 impl SubtreeCopy {
@@ -280,7 +280,7 @@ impl SubtreeCopy {
             to: to.clone(),
             may_copy_digests,
             queue: VecDeque::new(),
-            comparer: Comparer::new(Existing::Refuse),
+            planner: WritePlanner::new(Existing::Refuse),
         }
     }
 
@@ -334,16 +334,16 @@ async fn read_acl_and_counter(
 #[async_trait]
 impl Source for SubtreeCopy {
     async fn next(&mut self, reading: &mut Reading) -> Read<Option<Batch>> {
-        if self.comparer.needs_records() {
+        if self.planner.needs_records() {
             self.subtree.fill(&mut self.queue, reading).await?;
             if self.queue.is_empty() {
-                self.comparer.finish(&mut reading.totals)?;
+                self.planner.finish(&mut reading.totals)?;
                 return Ok(None);
             }
             let records = self.read_records(&reading.session).await?;
-            self.comparer.add(records);
+            self.planner.add(records);
         }
-        self.comparer.next(&reading.session, &mut reading.totals).await.map(Some)
+        self.planner.next(&reading.session, &mut reading.totals).await.map(Some)
     }
 }
 
