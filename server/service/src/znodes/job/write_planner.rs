@@ -150,14 +150,18 @@ impl WritePlanner {
             totals.read += 1;
             let expected = versions::expected_by(&record);
             let counterpart = self.read.remove(&record.path).unwrap_or(Counterpart::Missing);
-            let is_kept = matches!(counterpart, Counterpart::Different { .. })
-                && self.existing != Existing::Replace;
-            expected_versions.extend(expected.filter(|_| !is_kept));
+            let is_different = matches!(counterpart, Counterpart::Different { .. });
+            let is_kept = is_different && self.existing != Existing::Replace;
+            let expected = expected.filter(|_| !is_kept);
+            expected_versions.extend(expected.map(|expected| (expected, is_different)));
             let earlier = batch.changes.len();
             self.plan(session, record, counterpart, &mut batch, totals).await?;
             bytes += batch.changes[earlier..].iter().map(Change::bytes).sum::<usize>();
         }
-        for (table, version) in expected_versions {
+        for ((table, version), is_replaced) in expected_versions {
+            if is_replaced {
+                self.check_table_not_ahead(session, &table, version).await?;
+            }
             self.raise_table(session, table, version, &mut batch, totals).await?;
         }
         Ok(batch)
@@ -385,6 +389,25 @@ impl WritePlanner {
     fn note_table(&mut self, path: &ZnodePath, written: i32, expected: Option<i32>) {
         if replicas_beside(path).is_some() {
             self.written_tables.insert(path.clone(), TableVersions { written, expected });
+        }
+    }
+
+    /// Fails if a replica would be set back behind a ClickHouse table that stays as it is.
+    async fn check_table_not_ahead(
+        &self,
+        session: &Session,
+        path: &ZnodePath,
+        version: i32,
+    ) -> Read<()> {
+        if self.written_tables.contains_key(path) {
+            return Ok(());
+        }
+        match session.stat(path).await {
+            Ok(stat) if stat.version > version => {
+                Err(ZnodeAccessError::blocked(path, ZnodeBlocker::LosesVersion { version }))
+            }
+            Ok(_) | Err(ReadError::NoNode) => Ok(()),
+            Err(error) => Err(error.into()),
         }
     }
 

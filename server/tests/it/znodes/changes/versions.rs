@@ -152,6 +152,21 @@ async fn import_refuses_metadata_that_would_pass_the_version_of_an_unchanged_rep
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn import_refuses_to_set_a_replica_back_behind_unchanged_metadata() {
+    let fixture = Fixture::with_versions("replica-set-back").await;
+    let earlier = fixture.records("/t").await;
+    let altered_and_reverted = [
+        "data = zk.get(root + '/t/table/metadata')[0]",
+        "for _ in range(2): zk.set(root + '/t/table/metadata', data)",
+        "zk.set(root + '/t/table/replicas/r1/metadata_version', b'5')",
+    ];
+    fixture.kazoo(&altered_and_reverted).await;
+    let refusal =
+        fixture.expect_refusal("import", json!({ "znodes": earlier, "replace": true })).await;
+    assert!(refusal.contains("metadata can't get the version 3"), "{refusal}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn import_raises_an_existing_version_and_refuses_one_out_of_reach() {
     let fixture = Fixture::with_versions("replaced-versions").await;
     let earlier = fixture.records("/copy").await;
