@@ -32,7 +32,8 @@ pub struct OperationMessages {
     /// The title of the facts in a data operation's plan.
     pub as_planned: &'static str,
     pub to_znode: &'static str,
-    pub undo_hint: &'static str,
+    pub undone: &'static str,
+    pub no_undo: &'static str,
     pub quorum: &'static str,
     /// The state of the quorum. If the operation is still open (`true`), adds that it pauses when
     /// too few voters are left.

@@ -30,8 +30,33 @@ pub struct OperationPage {
     pub frame: Option<Box<EnsemblePage>>,
     /// The action that recovers from an unsuccessful operation, if there is one.
     pub recovery: Option<ActionKind>,
+    /// `None` unless the operation has ended and has changed znodes that the user may read. Also
+    /// `None` if there is an undo that the user may not use.
+    pub undo: Option<OperationUndo>,
     /// Server time when the page was built.
     pub now: Timestamp,
+}
+
+/// The state of the undo of an operation that has changed znodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum OperationUndo {
+    /// The user may undo the change with this audit number.
+    Available {
+        number: i64,
+    },
+    Used,
+    /// None was stored, or it has expired.
+    NotKept,
+}
+
+impl OperationUndo {
+    /// Returns the number of the change, if the user can undo it.
+    pub const fn number(self) -> Option<i64> {
+        match self {
+            Self::Available { number } => Some(number),
+            Self::Used | Self::NotKept => None,
+        }
+    }
 }
 
 impl OperationPage {

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use menagerie_core::{
     clock::Clock,
     context::RequestContext,
-    error::{Error, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     EnsembleName, OperationId, QuorumBar, Verb,
@@ -41,6 +41,7 @@ use crate::{
     lookup::Lookup,
     self_service::PolicyService,
     tenants::TenantService,
+    znodes::ZnodeService,
 };
 
 pub(super) use self::confirm::ensure_losses_confirmed;
@@ -55,6 +56,7 @@ pub struct OperationService {
     lookup: Arc<Lookup>,
     policies: Arc<PolicyService>,
     admission: Arc<AdmissionService>,
+    znodes: Arc<ZnodeService>,
     backups: Arc<BackupService>,
     tenants: Arc<TenantService>,
     actions: Arc<ActionService>,
@@ -181,7 +183,7 @@ impl OperationService {
         Err(Error::new(error, format!("could not ask operation {id} to {}", control.into_str())))
     }
 
-    /// Returns an operation with its ensemble's current status.
+    /// Returns an operation with its ensemble's current status, and the state of its undo.
     #[boxed]
     pub async fn get_operation(
         &self,
@@ -189,6 +191,12 @@ impl OperationService {
         id: &OperationId,
     ) -> Result<OperationPage> {
         let mut operation = self.visible_operation(cx, id).await?;
+        let undo = self
+            .znodes
+            .find_operation_undo(cx, &operation)
+            .await
+            .ok_or_debug("could not look for the undo of an operation")
+            .flatten();
         operation.hide_paths(&cx.rights());
         let status =
             self.state.statuses.find(&operation.row.ensemble).map(|row| (*row.status).clone());
@@ -200,7 +208,7 @@ impl OperationService {
             }
             _ => None,
         };
-        Ok(OperationPage { operation, status, frame: None, recovery, now: self.clock.now() })
+        Ok(OperationPage { operation, status, frame: None, recovery, undo, now: self.clock.now() })
     }
 
     /// Lists the operations with an ID lower than `below`, newest first.

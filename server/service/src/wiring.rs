@@ -281,6 +281,7 @@ impl Subjects {
                 .lookup(lookup.clone())
                 .policies(policies.clone())
                 .admission(admission.clone())
+                .znodes(znodes.clone())
                 .backups(backups.clone())
                 .tenants(tenants.clone())
                 .actions(actions.clone())

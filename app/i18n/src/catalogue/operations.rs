@@ -39,9 +39,10 @@ pub const OPERATION: OperationMessages = OperationMessages {
     znodes_done: text!("Znodes done", "已处理的 znode"),
     as_planned: text!("As planned", "计划内容"),
     to_znode: text!("Open the znode", "打开该 znode"),
-    undo_hint: text!(
-        "If an undo was kept, you find it there.",
-        "如果保留了撤销数据，可在该页面撤销。"
+    undone: text!("This change has been undone.", "此变更已撤销。"),
+    no_undo: text!(
+        "This change can't be undone: no undo was kept, or it has expired.",
+        "此变更无法撤销：未保留撤销数据，或撤销数据已过期。"
     ),
     quorum: text!("Quorum:", "法定人数："),
     quorum_text,

@@ -24,6 +24,7 @@ mod source;
 mod spool;
 mod start;
 mod totals;
+mod undo;
 mod upload;
 mod write_planner;
 mod writer;

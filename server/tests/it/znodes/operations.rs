@@ -213,9 +213,24 @@ async fn paused_delete_continues_and_is_undone_exactly() {
     let (status, problem) = fixture.undo(&fixture.changes("/t").await[0]).await;
     assert_eq!((status, problem["kind"].as_str()), (409, Some("busy")), "{problem}");
 
+    let editor = signed_in_user(&fixture.server, "mei", "editor", "*").await;
+    let viewer = signed_in_user(&fixture.server, "li", "viewer", "*").await;
+    let number = fixture.changes("/t").await[0]["number"].take();
+    let undo = format!("{}/znodes/undo/{number}", fixture.ensemble_url);
+    assert!(!editor.get_text(&operation).await.contains(&undo), "it is still open");
+
     fixture.control(&operation, "continue", "succeeded").await;
     assert_eq!(fixture.bytes("/t").await, None);
-    fixture.undo_last("/t").await;
+    let page = editor.get_text(&operation).await;
+    assert!(page.contains(&undo), "{page}");
+    let page = viewer.get_text(&operation).await;
+    assert!(page.contains(&fixture.root) && !page.contains(&undo), "{page}");
+
+    let location = TestServer::location(&editor.post(&undo, &[]).await);
+    assert!(!location.is_empty() && !location.contains("problem="), "{location}");
+    let is_undone = async || editor.get_text(&operation).await.contains("has been undone");
+    wait_until("the page says that it was undone", 60, is_undone).await;
+    assert!(!editor.get_text(&operation).await.contains(&undo));
     assert_eq!(fixture.summarize("/t").await, before);
 }
 
@@ -460,6 +475,10 @@ async fn secret_tree_has_no_undo_and_stays_out_of_the_backup_folder() {
     deletion["withoutUndo"] = true.into();
     assert_eq!(fixture.apply("delete", deletion).await["noUndo"], "secret");
     assert_eq!((fixture.bytes("/t").await, fixture.count_undo_parts().await), (None, (0, 0)));
+    let id = fixture.editor.get("/operations").await.1["items"][0]["id"].take();
+    let editor = signed_in_user(&fixture.server, "mei", "editor", "*").await;
+    let page = editor.get_text(&format!("/operations/{}", id.as_str().unwrap())).await;
+    assert!(page.contains("no undo was kept") && !page.contains("/znodes/undo/"), "{page}");
     assert_eq!(read_files(folder.path()).len(), 0);
 }
 
