@@ -7,7 +7,7 @@ use menagerie_model::{
         StepState,
     },
 };
-use menagerie_view::operations::OperationPage;
+use menagerie_view::operations::{OperationPage, OperationUndo};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -158,6 +158,11 @@ pub struct Operation {
     pub longest_leaderless_ms: Option<u64>,
     /// The number of leader changes during the operation.
     pub elections: u16,
+    /// The number with which to undo its change to znodes. Present once it has ended, for as long
+    /// as the caller can undo it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub undo_number: Option<i64>,
 }
 
 impl From<OperationPage> for Operation {
@@ -176,6 +181,7 @@ impl From<OperationPage> for Operation {
             started_at: operation.started_at.map(Time::from),
             longest_leaderless_ms: operation.longest_leaderless_ms,
             elections: operation.elections,
+            undo_number: page.undo.and_then(OperationUndo::number),
         }
     }
 }

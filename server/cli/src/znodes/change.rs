@@ -2,8 +2,8 @@
 
 use std::{io::IsTerminal, time::Instant};
 
-use menagerie_model::{audit::AuditResult, operations::OperationState};
-use menagerie_wire::{Operation, Page, ZnodeChangeRow};
+use menagerie_model::operations::OperationState;
+use menagerie_wire::Operation;
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 
@@ -29,8 +29,6 @@ pub struct Change<'a> {
     pub ensemble: &'a str,
     /// The last part of the endpoint's path.
     pub action: &'a str,
-    /// The znode among whose changes it is listed.
-    pub path: &'a str,
     pub submit: &'a SubmitArgs,
 }
 
@@ -41,8 +39,8 @@ impl<'a> Change<'a> {
         target: &'a TargetArgs,
         action: &'a str,
     ) -> Self {
-        let TargetArgs { ensemble, path, submit, .. } = target;
-        Self { client, output, ensemble, action, path, submit }
+        let TargetArgs { ensemble, submit, .. } = target;
+        Self { client, output, ensemble, action, submit }
     }
 
     /// Returns the result, or `None` if the change was made through a request, which has then been
@@ -157,31 +155,13 @@ impl<'a> Change<'a> {
             _ => String::new(),
         };
         let ensemble = self.ensemble;
-        let undo = match self.find_number(&operation).await {
-            Ok(Some(number)) => format!("Undo it with: menagerie znodes undo {ensemble} {number}"),
-            Ok(None) => {
+        let undo = match operation.undo_number {
+            Some(number) => format!("Undo it with: menagerie znodes undo {ensemble} {number}"),
+            None => {
                 format!("For its number and undo, see: menagerie znodes changes {ensemble}")
             }
-            Err(failure) => format!("Its number for an undo could not be read: {failure}"),
         };
         Ok(format!("{head}.{count} {undo}"))
-    }
-
-    /// Returns the number of the unfinished change that was recorded with an operation, if it can
-    /// be undone and is the only such change.
-    async fn find_number(&self, operation: &Operation) -> Result<Option<i64>, Failure> {
-        let endpoint = ensemble_path(self.ensemble, &["znode", "changes"])?;
-        let changes: Page<ZnodeChangeRow> =
-            self.client.get(&endpoint, &[("path", self.path)]).await?;
-        let mut matching = changes.items.iter().filter(|change| {
-            change.actor == operation.row.asked_by
-                && change.at == operation.row.asked_at
-                && !matches!(change.result, AuditResult::Done)
-        });
-        Ok(match (matching.next(), matching.next()) {
-            (Some(change), None) if change.undoable => Some(change.number),
-            _ => None,
-        })
     }
 }
 

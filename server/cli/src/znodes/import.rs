@@ -61,7 +61,6 @@ impl<'a> Import<'a> {
         let mut root = None;
         let mut znodes = znodes.map(|znode| self.prepare(znode?, &mut root)).boxed_local();
         let (start, is_whole) = read_start(&mut znodes).await?;
-        let path = start.first().map(|znode| znode.path.clone()).unwrap_or_default();
         let body = if is_whole {
             ImportZnodes { znodes: Some(start), ..self.to_request() }
         } else {
@@ -79,7 +78,7 @@ impl<'a> Import<'a> {
             return show(output, &preview, table::import_totals);
         }
         let submit = &options.submit;
-        let change = Change { client, output, ensemble, action: "import", path: &path, submit };
+        let change = Change { client, output, ensemble, action: "import", submit };
         let accept = |body: &mut ImportZnodes| body.without_undo = true;
         let imported: Option<Reply<ZnodesImported>> =
             change.post_or_ask(body, "--without-undo", accept).await?;

@@ -107,11 +107,11 @@ pub(crate) async fn run(
             post_change(Change::new(client, output, target, "quota"), &body).await
         }
         ZnodeCommand::Copy { target, to } => {
-            let change = Change { path: to, ..Change::new(client, output, target, "copy") };
+            let change = Change::new(client, output, target, "copy");
             post_change(change, &copy_body(target, to)).await
         }
         ZnodeCommand::Move { target, to } => {
-            let change = Change { path: to, ..Change::new(client, output, target, "move") };
+            let change = Change::new(client, output, target, "move");
             post_change(change, &copy_body(target, to)).await
         }
         ZnodeCommand::Delete { target, dry_run: true, .. } => {
@@ -128,7 +128,7 @@ pub(crate) async fn run(
             show_list(output, changes.items, table::changes)
         }
         ZnodeCommand::Undo { ensemble, number, submit } => {
-            let change = Change { client, output, ensemble, action: "undo", path: "/", submit };
+            let change = Change { client, output, ensemble, action: "undo", submit };
             post_change(change, &UndoZnodeChange { number: *number }).await
         }
         ZnodeCommand::Export { ensemble, path, to } => {

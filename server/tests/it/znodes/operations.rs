@@ -223,6 +223,7 @@ async fn paused_delete_continues_and_is_undone_exactly() {
     assert_eq!(fixture.bytes("/t").await, None);
     let page = editor.get_text(&operation).await;
     assert!(page.contains(&undo), "{page}");
+    assert_eq!(fixture.editor.get(&operation).await.1["undoNumber"], number);
     let page = viewer.get_text(&operation).await;
     assert!(page.contains(&fixture.root) && !page.contains(&undo), "{page}");
 
