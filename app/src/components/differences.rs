@@ -14,8 +14,18 @@ pub fn Differences(
     #[prop(into)] source: String,
     #[prop(into)] target: String,
     can_copy: bool,
+    /// The paths whose rows begin ticked.
+    #[prop(optional)]
+    selected: Vec<String>,
 ) -> impl IntoView {
     let text = &messages().znode_compare;
+    let rows = rows
+        .into_iter()
+        .map(|row| {
+            let is_selected = selected.contains(&row.relative_path);
+            difference_row(row, can_copy, is_selected)
+        })
+        .collect_view();
     view! {
         <section class="panel scroll">
             <table class="tbl">
@@ -31,16 +41,14 @@ pub fn Differences(
                         </th>
                     </tr>
                 </thead>
-                <tbody>
-                    {rows.into_iter().map(|row| difference_row(row, can_copy)).collect_view()}
-                </tbody>
+                <tbody>{rows}</tbody>
             </table>
         </section>
     }
 }
 
 /// Renders a row. A znode that is missing from the source can't be copied, so it has no checkbox.
-fn difference_row(row: Difference, can_copy: bool) -> impl IntoView {
+fn difference_row(row: Difference, can_copy: bool, is_selected: bool) -> impl IntoView {
     let text = &messages().znode_compare;
     let size = |bytes: Option<u64>| match bytes {
         Some(bytes) => (messages().znodes.bytes)(bytes),
@@ -57,6 +65,7 @@ fn difference_row(row: Difference, can_copy: bool) -> impl IntoView {
                 type="checkbox"
                 name="on"
                 value=row.relative_path.clone()
+                checked=is_selected
                 aria-label=(text.select)(&path)
             />
             " "

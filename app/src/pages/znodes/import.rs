@@ -259,19 +259,23 @@ fn confirmation_form(page: &ImportPage, preview: &ImportPreview, is_undo_refused
     ]);
     let source = if query.is_file() { text.in_file } else { messages().exact_backups.then };
     let rows = preview.rows.clone();
+    let (selected, without_undo) = match &page.rejection {
+        Some(rejection) => (rejection.selected.clone(), rejection.without_undo),
+        None => (Vec::new(), false),
+    };
     let truncated = (!preview.is_complete).then(|| view! { <p class="soft">{text.truncated}</p> });
     let can_write =
         preview.is_partial || preview.created + preview.replaced + preview.conflicts > 0;
     let fields = can_write.then(|| {
         erased(view! {
-            {undo_confirmation(preview, is_undo_refused)}
+            {undo_confirmation(preview, is_undo_refused, without_undo)}
             {submit_fields(page, preview)}
         })
     });
     erased(view! {
         <form class="stack" method="post" enctype="multipart/form-data" action=action>
             {hidden}
-            <Differences rows source target=text.current can_copy=true />
+            <Differences rows selected source target=text.current can_copy=true />
             {truncated}
             {fields}
         </form>
@@ -280,10 +284,14 @@ fn confirmation_form(page: &ImportPage, preview: &ImportPreview, is_undo_refused
 
 /// Asks whether data may be overwritten without an undo, if that is known to be needed, or if only
 /// the operation can tell.
-fn undo_confirmation(preview: &ImportPreview, is_undo_refused: bool) -> Option<AnyView> {
+fn undo_confirmation(
+    preview: &ImportPreview,
+    is_undo_refused: bool,
+    is_accepted: bool,
+) -> Option<AnyView> {
     let no_undo = preview.no_undo.filter(|_| preview.replaced > 0);
     let is_uncertain = preview.is_partial || preview.replaced > MANY_ZNODES;
-    if no_undo.is_none() && !is_undo_refused && !is_uncertain {
+    if no_undo.is_none() && !is_undo_refused && !is_uncertain && !is_accepted {
         return None;
     }
     let warning = no_undo.map(|reason| {
@@ -292,7 +300,7 @@ fn undo_confirmation(preview: &ImportPreview, is_undo_refused: bool) -> Option<A
     });
     Some(erased(view! {
         {warning}
-        {accept_loss(false)}
+        {accept_loss(is_accepted)}
     }))
 }
 

@@ -41,6 +41,9 @@ pub struct ImportProblem {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ImportRejection {
     pub problem: ImportProblem,
+    /// The paths of the ticked rows.
+    pub selected: Vec<String>,
+    pub without_undo: bool,
     pub reason: String,
     pub start_at: String,
     pub start_zone: String,

@@ -1,7 +1,8 @@
 //! The page and the form handler for importing znodes from a file or a backup.
 //!
 //! Either becomes an upload, whose ID the forms pass on. A form leads to a URL with all its input,
-//! except if a file comes with ACL entries: these may hold digests, so the response is the page.
+//! with two exceptions, in which the response is the page. ACL entries that come with a file may
+//! hold digests. The ticks of a refused confirmation may be too many for a URL.
 
 mod form;
 
@@ -78,7 +79,7 @@ pub(crate) async fn import_znodes(
         Ok(None) => None,
         Err(error) => Some(problem::log(error, &cx.request_id)),
     };
-    let ImportForm { query, reason, submit, .. } = form;
+    let ImportForm { query, reason, selected, without_undo, submit, .. } = form;
     if wants_reply(&parts.headers) {
         return match problem {
             Some(error) => reply_rejected(&parts.headers, &error, RejectionCause::Other, None),
@@ -86,11 +87,14 @@ pub(crate) async fn import_znodes(
         };
     }
     let reason = reason.unwrap_or_default();
-    if query.is_file() && !query.acl.is_empty() {
+    let has_refused_ticks = problem.is_some() && (without_undo || !selected.is_empty());
+    if has_refused_ticks || (query.is_file() && !query.acl.is_empty()) {
         let routes::SubmitForm { start_at, start_zone, emergency } = submit;
         let text = Messages::for_language(language::from_headers(&parts.headers));
         let rejection = problem.map(|error| ImportRejection {
             problem: describe(text, &error),
+            selected,
+            without_undo,
             reason,
             start_at,
             start_zone,

@@ -302,6 +302,34 @@ async fn page_previews_file_before_import() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn refused_import_keeps_ticked_rows_and_reason() {
+    let fixture = Fixture::new("ticked").await;
+    grant_editor_role(&fixture.server).await;
+    let (to, ticked) = (fixture.path("/b"), fixture.path("/b/c"));
+    let file = "{\"path\":\"/x\"}\n{\"path\":\"/x/c\"}\n{\"path\":\"/x/d\"}";
+    let (_, preview) = fixture.post_import(&[("to", &to), ("file", file)]).await;
+    let upload = upload_id(&preview);
+    let too_long = "CHG-9 ".repeat(200);
+    let confirmation = [
+        ("upload", upload.as_str()),
+        ("to", to.as_str()),
+        ("on", ticked.as_str()),
+        ("only", "chosen"),
+        ("reason", too_long.as_str()),
+    ];
+    let (_, page) = fixture.post_import(&confirmation).await;
+
+    assert_eq!(fixture.znode("/b").await.0, 404);
+    let checked: Vec<&str> = page
+        .split('<')
+        .filter(|tag| tag.contains(" name=\"on\"") && tag.contains(" checked"))
+        .collect();
+    assert!(checked.len() == 1 && checked[0].contains(&ticked), "{page}");
+    let reason = page.split('<').find(|tag| tag.contains(" name=\"reason\""));
+    assert!(reason.is_some_and(|tag| tag.contains(too_long.trim())), "{page}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn comparison_paginates_and_copies_differences() {
     let fixture = Fixture::new("compared").await;
     let client = fixture.zk_client().await;
