@@ -18,11 +18,16 @@ use crate::znodes::{
     join_within_bytes,
 };
 
+/// An ancestor keeps this much data while its descendants are read.
+const MAX_HELD_BYTES: usize = 1_024;
+
 /// Znodes in the order of their deletion. Data that was dropped to save memory is read again.
 #[derive(Default)]
 pub struct Deletions {
     queue: VecDeque<WalkEntry>,
     bytes: usize,
+    /// The znodes of a walk that wait for their descendants.
+    ancestors: Vec<WalkEntry>,
 }
 
 /// What a znode's deletion leaves of it.
@@ -37,6 +42,26 @@ impl Deletions {
     pub fn push(&mut self, znode: WalkEntry) {
         self.bytes += size(&znode);
         self.queue.push_back(znode);
+    }
+
+    /// Takes the next znode of a walk. A parent joins the queue after its descendants.
+    pub fn push_walked(&mut self, znode: WalkEntry) {
+        while let Some(ancestor) = self.ancestors.pop_if(|last| !last.path.contains(&znode.path)) {
+            self.push(ancestor);
+        }
+        if znode.stat.num_children == 0 {
+            self.push(znode);
+        } else if znode.bytes().len() > MAX_HELD_BYTES {
+            self.ancestors.push(without_data(znode));
+        } else {
+            self.ancestors.push(znode);
+        }
+    }
+
+    pub fn end_walk(&mut self) {
+        while let Some(ancestor) = self.ancestors.pop() {
+            self.push(ancestor);
+        }
     }
 
     pub fn is_empty(&self) -> bool {

@@ -22,7 +22,7 @@ use menagerie_zookeeper::{
 
 use super::{
     Read, Reading, Source,
-    deletions::{Deletions, read_acl, without_data},
+    deletions::{Deletions, read_acl},
 };
 use crate::znodes::{
     Record, ZnodeAccessError, acl_bytes,
@@ -34,9 +34,6 @@ use crate::znodes::{
     },
     join_within_bytes,
 };
-
-/// An ancestor keeps this much data while its descendants are read.
-const MAX_HELD_BYTES: usize = 1_024;
 
 /// A walk that counts the subtree, and holds it against what its user saw.
 struct Subtree {
@@ -146,19 +143,12 @@ impl Subtree {
 pub struct SubtreeDelete {
     subtree: Subtree,
     version: Option<i32>,
-    /// They follow their descendants.
-    ancestors: Vec<WalkEntry>,
     deletions: Deletions,
 }
 
 impl SubtreeDelete {
     pub fn new(top: &ZnodePath, version: Option<i32>, shown: Shown) -> Self {
-        Self {
-            subtree: Subtree::new(top, shown),
-            version,
-            ancestors: Vec::new(),
-            deletions: Deletions::default(),
-        }
+        Self { subtree: Subtree::new(top, shown), version, deletions: Deletions::default() }
     }
 }
 
@@ -167,21 +157,12 @@ impl Source for SubtreeDelete {
     async fn next(&mut self, reading: &mut Reading) -> Read<Option<Batch>> {
         while !self.deletions.is_full() {
             let next = self.subtree.next(reading).await?;
-            reading.totals.read += u64::from(next.is_some());
-            let is_complete = |ancestor: &mut WalkEntry| {
-                next.as_ref().is_none_or(|znode| !ancestor.path.contains(&znode.path))
+            let Some(znode) = next else {
+                self.deletions.end_walk();
+                break;
             };
-            while let Some(ancestor) = self.ancestors.pop_if(is_complete) {
-                self.deletions.push(ancestor);
-            }
-            match next {
-                Some(znode) if znode.stat.num_children == 0 => self.deletions.push(znode),
-                Some(znode) if znode.bytes().len() > MAX_HELD_BYTES => {
-                    self.ancestors.push(without_data(znode))
-                }
-                Some(znode) => self.ancestors.push(znode),
-                None => break,
-            }
+            reading.totals.read += 1;
+            self.deletions.push_walked(znode);
         }
         if let Some(version) = self.version {
             self.subtree.check_version(version, |stat| stat.version)?;
