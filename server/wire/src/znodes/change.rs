@@ -73,7 +73,7 @@ pub struct ZnodeChangeResult {
 pub struct ChildrenCleared {
     pub deleted: u64,
     /// The number of children skipped: newer ones, those that the filter leaves out, and subtrees
-    /// with ephemeral, unreadable or more than 100,000 znodes.
+    /// with ephemeral or unreadable znodes.
     pub skipped: u64,
     /// The number of children that were not examined, because `batch` was reached.
     pub remaining: u64,

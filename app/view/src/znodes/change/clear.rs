@@ -37,7 +37,7 @@ pub struct ClearPreview {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClearOutcome {
     pub deleted: u64,
-    /// Children that stay: newer ones, those that the filter leaves out, and those with too many,
+    /// Children that stay: newer ones, those that the filter leaves out, and those with
     /// ephemeral or unreadable znodes.
     pub skipped: u64,
     /// Children left for the next batch to examine.

@@ -22,6 +22,8 @@ pub struct Batch {
     pub counters: Vec<Counter>,
     /// Versions that znodes of this or an earlier batch must reach.
     pub versions: Vec<(ZnodePath, i32)>,
+    /// Whether the changes delete from a child that a clean-up can't treat as a whole.
+    pub is_large_branch: bool,
 }
 
 pub struct Change {

@@ -1,5 +1,7 @@
 //! The steps of a job's operation. Each keeps its progress with the spool, and goes on from there.
 
+use std::collections::BTreeSet;
+
 use menagerie_core::{
     context::RequestContext,
     error::{Error, LogError, Result},
@@ -49,6 +51,8 @@ pub struct Progress {
     pub write_parts: u32,
     pub undo_parts: u32,
     finishing_parts: u32,
+    /// The parts of a clean-up that delete from large children, and are written like any delete.
+    large_parts: BTreeSet<u32>,
     /// The audit number, once the job is listed among the changes of its znodes.
     pub number: Option<i64>,
     pub applied_parts: u32,
@@ -131,6 +135,7 @@ struct Lists<'a> {
     finishing: PartWriter<'a, Finishing>,
     count: u64,
     has_deletes: bool,
+    large_parts: BTreeSet<u32>,
 }
 
 impl<'a> Run<'a> {
@@ -156,6 +161,7 @@ impl<'a> Run<'a> {
             ),
             count: 0,
             has_deletes: false,
+            large_parts: BTreeSet::new(),
         };
         let mut reader =
             Reader::open(self.service, self.cx, &self.work.ensemble, self.job, self.session)
@@ -183,6 +189,7 @@ impl<'a> Run<'a> {
             write_parts: lists.writes.parts,
             undo_parts: lists.undo.parts,
             finishing_parts: lists.finishing.parts,
+            large_parts: lists.large_parts,
             newest_created: Some(Zxid(0)),
             result_path: Some(self.job.result_path().clone()),
             moved: match &self.job.selection {
@@ -217,6 +224,9 @@ impl<'a> Run<'a> {
 
     async fn store_batch(&self, batch: Batch, lists: &mut Lists<'a>) -> Result<()> {
         let mut finishing: Vec<Finishing> = Vec::new();
+        if batch.is_large_branch != lists.large_parts.contains(&lists.writes.parts) {
+            lists.writes.flush().await?;
+        }
         for Change { planned, undo } in batch.changes {
             let write = &planned.write;
             if self.deletes_moved(write) && !lists.has_deletes {
@@ -239,8 +249,12 @@ impl<'a> Run<'a> {
             {
                 lists.writes.mark_secret(write.path());
             }
-            // A child stays or goes as a whole, so it is never divided among parts.
-            let may_end_part = self.cleared().is_none_or(|parent| is_child(parent, write));
+            if batch.is_large_branch {
+                lists.large_parts.insert(lists.writes.parts);
+            }
+            // Any other child stays or goes as a whole, so it is never divided among parts.
+            let may_end_part = batch.is_large_branch
+                || self.cleared().is_none_or(|parent| is_child(parent, write));
             let bytes = write.bytes();
             lists.writes.push(planned, bytes);
             lists.count += 1;
@@ -310,7 +324,9 @@ impl<'a> Run<'a> {
             self.progress.sent = self.progress.applied + writes.len() as u64;
             // This also shows that the operation hasn't been ended.
             self.save().await?;
-            let mut writer = Writer::new(self.session, writes, is_resumed, self.cleared());
+            let is_large = self.progress.large_parts.contains(&self.progress.applied_parts);
+            let cleared = if is_large { None } else { self.cleared() };
+            let mut writer = Writer::new(self.session, writes, is_resumed, cleared);
             writer.last_deleted.clone_from(&self.progress.last_deleted);
             let (applied, following) =
                 tokio::join!(writer.apply(), self.read_writes(self.progress.applied_parts + 1));

@@ -33,6 +33,32 @@ async fn clear_of_a_large_branch_is_one_change_with_one_undo() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn clear_checks_and_counts_large_branches_like_small_ones() {
+    let fixture = Fixture::new("clear-large").await;
+    let fill = [
+        "for name in 'abcde': zk.create(f'{root}/q/{name}/x', makepath=True)",
+        "for name, first in [(name, first) for name in 'bc' for first in range(0, 5_100, 850)]: \
+         t = zk.transaction(); [t.create(f'{root}/q/{name}/{n}') for n in range(first, first + \
+         850)]; t.commit()",
+        // The walk meets it last, when it no longer holds the branch.
+        "zk.set(root + '/q/b/x', b'in use')",
+    ];
+    fixture.kazoo(&fill).await;
+    fixture.apply("create", json!({ "path": fixture.path("/caught-up") })).await;
+    let sizes = "result = {name: len(zk.get_children(f'{root}/q/{name}')) for name in \
+        zk.get_children(root + '/q')}";
+    let before = fixture.kazoo(&[sizes]).await;
+    let path = fixture.path("/q");
+    let args = [path.as_str(), "--no-data", "--limit", "3", "--confirm", "q", "--reason", "x"];
+    let (code, output) = fixture.command("clear", &args).await;
+    assert_eq!(code, 0, "{output}");
+    assert!(output.starts_with("deleted 3 children, skipped 1, 1 left"), "{output}");
+    assert_eq!(fixture.kazoo(&[sizes]).await, json!({ "b": 5_101, "e": 1 }));
+    assert_eq!(fixture.undo(&fixture.changes("/q").await[0]).await.0, 200);
+    assert_eq!(fixture.kazoo(&[sizes]).await, before);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn delete_of_much_data_is_undone_once() {
     let fixture = Fixture::new("delete-data").await;
     fixture

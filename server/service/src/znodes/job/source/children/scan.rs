@@ -16,8 +16,8 @@ use regex::Regex;
 
 use crate::{boxed, znodes::job::source::deletions::without_data};
 
-/// The limits of one child with everything below it, which is held in memory.
-const MAX_BRANCH_ZNODES: usize = 100_000;
+/// The limits up to which a child with everything below it is held in memory.
+const MAX_BRANCH_ZNODES: usize = 5_000;
 const MAX_BRANCH_PATH_BYTES: usize = 16 << 20;
 /// Further data of a branch is read again for its undo.
 const MAX_HELD_BYTES: usize = 1 << 20;
@@ -59,7 +59,7 @@ impl<'a> Selector<'a> {
         })
     }
 
-    fn selects_child(&self, child: &WalkEntry) -> bool {
+    pub fn selects_child(&self, child: &WalkEntry) -> bool {
         let is_new = self.newest.is_some_and(|newest| child.stat.czxid > newest);
         let has_forbidden_children = self.filter.no_children && child.stat.num_children > 0;
         !is_new
@@ -69,7 +69,7 @@ impl<'a> Selector<'a> {
     }
 
     /// Returns whether this znode lets the child that contains it be deleted.
-    fn allows(&self, stat: &Stat) -> bool {
+    pub fn allows(&self, stat: &Stat) -> bool {
         let has_forbidden_data = self.filter.no_data && stat.data_length > 0;
         !stat.is_ephemeral()
             && !has_forbidden_data
@@ -170,6 +170,8 @@ impl Kept {
 /// A child with everything below it.
 #[derive(Default)]
 pub struct Branch {
+    /// Whether it is too large to hold. It then has no znodes.
+    pub is_large: bool,
     /// Parents first.
     pub znodes: Vec<WalkEntry>,
     path_bytes: usize,
@@ -180,11 +182,14 @@ impl Branch {
     /// Returns `None` if the step keeps the branch from being deleted.
     fn with(mut self, step: Step, selector: &Selector<'_>) -> Option<Self> {
         let Step::Found(znode) = step else { return None };
-        if !selector.allows(&znode.stat)
+        if !selector.allows(&znode.stat) {
+            return None;
+        }
+        if self.is_large
             || self.znodes.len() >= MAX_BRANCH_ZNODES
             || self.path_bytes >= MAX_BRANCH_PATH_BYTES
         {
-            return None;
+            return Some(Self { is_large: true, ..Self::default() });
         }
         self.path_bytes += znode.path.as_str().len();
         self.data_bytes += znode.bytes().len();
@@ -203,12 +208,20 @@ pub struct Child {
     pub branch: Option<Branch>,
 }
 
+pub enum Scanned {
+    Child(Child),
+    /// A large child is still being checked. The caller gets a turn, to mind its time limit.
+    Unfinished,
+    End,
+}
+
 pub struct Scan<'a> {
     session: &'a Session,
     parent: &'a ZnodePath,
-    selector: Selector<'a>,
+    pub selector: Selector<'a>,
     walk: Walk,
     next_child: Option<Step>,
+    unfinished: Option<Child>,
 }
 
 impl<'a> Scan<'a> {
@@ -222,17 +235,23 @@ impl<'a> Scan<'a> {
     ) -> Result<Self, ReadError> {
         let mut walk = Walk::children_after(session, parent, after).await?;
         let next_child = walk.next(session).await?;
-        Ok(Self { session, parent, selector, walk, next_child })
+        Ok(Self { session, parent, selector, walk, next_child, unfinished: None })
     }
 
-    #[boxed]
-    pub async fn next(&mut self) -> Result<Option<Child>, ReadError> {
-        let Some(child) = self.next_child.take() else { return Ok(None) };
+    fn begin_child(&mut self) -> Option<Child> {
+        let child = self.next_child.take()?;
         let path = child.path().clone();
         let is_selected =
             matches!(&child, Step::Found(znode) if self.selector.selects_child(znode));
-        let mut branch =
-            if is_selected { Branch::default().with(child, &self.selector) } else { None };
+        let branch = if is_selected { Branch::default().with(child, &self.selector) } else { None };
+        Some(Child { path, branch })
+    }
+
+    #[boxed]
+    pub async fn next(&mut self) -> Result<Scanned, ReadError> {
+        let child = self.unfinished.take().or_else(|| self.begin_child());
+        let Some(Child { path, mut branch }) = child else { return Ok(Scanned::End) };
+        let mut checked = 0;
         let mut ignored = 0;
         while let Some(step) = self.walk.next(self.session).await? {
             if step.path().depth() == path.depth() {
@@ -245,12 +264,17 @@ impl<'a> Scan<'a> {
             } else {
                 branch.and_then(|branch| branch.with(step, &self.selector))
             };
+            checked += 1;
+            if checked == MAX_BRANCH_ZNODES && branch.is_some() {
+                self.unfinished = Some(Child { path, branch });
+                return Ok(Scanned::Unfinished);
+            }
             ignored += usize::from(branch.is_none());
             if ignored == MAX_IGNORED_ZNODES {
                 self.walk = Walk::children_after(self.session, self.parent, path.name()).await?;
             }
         }
-        Ok(Some(Child { path, branch }))
+        Ok(Scanned::Child(Child { path, branch }))
     }
 }
 
