@@ -29,7 +29,6 @@ use menagerie_service::{
     Services,
     znodes::{ImportOptions, ImportSource, Outcome, parse_substitute_acl},
 };
-use menagerie_view::requests::page::Submitted;
 use menagerie_wire::{ChangeRequest, ImportZnodes, ZnodeRecord, ZnodeUpload, ZnodesImported};
 use serde::Deserialize;
 use tokio::time::timeout;
@@ -45,7 +44,6 @@ use crate::{
     caller::{Caller, EnsemblePath},
     extract::{ApiJson, ApiQuery},
     problem::ApiError,
-    requests::respond_requested,
 };
 
 /// An upload that sends nothing for this long has failed.
@@ -239,15 +237,15 @@ pub(crate) async fn import(
         Outcome::Done(imported) => imported,
         open => return respond(&services, &cx, open.map(describe_import)).await,
     };
-    match services
+    let advanced = services
         .znodes()
-        .import_counters(&cx, &name, counters, &body.reason, params.dry_run)
-        .await?
-    {
-        Submitted::Started(behind) => imported.counters_behind.extend(behind),
-        Submitted::Requested(id) => return respond_requested(&services, &cx, &id).await,
-    }
-    Ok(Json(describe_import(imported)).into_response())
+        .import_counters(&cx, &name, counters, &body.reason, params.dry_run, params.wait())
+        .await?;
+    let outcome = advanced.map(|behind| {
+        imported.counters_behind.extend(behind);
+        describe_import(imported)
+    });
+    respond(&services, &cx, outcome).await
 }
 
 async fn to_source(

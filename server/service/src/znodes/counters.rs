@@ -27,16 +27,6 @@ fn spend(budget: &mut u32, steps: u32) -> bool {
     is_affordable
 }
 
-/// Returns the parents whose steps don't fit in the budget of one request.
-pub fn over_budget<'a>(steps: impl IntoIterator<Item = (&'a ZnodePath, u32)>) -> Vec<ZnodePath> {
-    let mut budget = MAX_COUNTER_STEPS;
-    steps
-        .into_iter()
-        .filter(|(_, steps)| !spend(&mut budget, *steps))
-        .map(|(parent, _)| parent.clone())
-        .collect()
-}
-
 /// Returns the counters of the znodes that these writes create.
 pub fn from_writes(writes: &[Write]) -> impl Iterator<Item = Counter> {
     writes.iter().filter_map(|write| match write {

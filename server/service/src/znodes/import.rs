@@ -12,22 +12,24 @@ use menagerie_core::{
 };
 use menagerie_model::{
     EnsembleName, OperationId, Verb,
-    audit::AuditAction,
     requests::direct_change::common_ancestor,
     self_service::policy::PolicyDecision,
-    znodes::{Acl, ZnodePath, change::NoUndo, cmp_walk_order},
+    znodes::{
+        Acl, ZnodePath,
+        change::{MAX_COUNTER_STEPS, NoUndo},
+        cmp_walk_order,
+    },
 };
-use menagerie_view::{requests::page::Submitted, znodes::compare::Difference};
+use menagerie_view::znodes::compare::Difference;
 use menagerie_zookeeper::{
     name_list::NameRange,
     znodes::{Counter, Step, Walk},
 };
-use serde_json::json;
 use tokio::time::Instant;
 
 use super::{
     Origin, Outcome, Record, Upload, ZnodeAccessError, ZnodeService,
-    change::{ChangeRecord, is_client_znode},
+    change::is_client_znode,
     compare::{MAX_ROWS, PAGE_TIME_LIMIT, is_compared},
     counters,
     job::{Consent, ImportChoices, Job, JobResult, RecordReader, Records, Selection, Submission},
@@ -266,23 +268,14 @@ impl ZnodeService {
         };
         let (path, top) = to.clone().map_or((first, top), |to| (to.clone(), to));
         cx.authorize_at(Verb::ZnodeWrite, name, &path)?;
-        // The records may lie in several of the caller's subtrees. Each is authorized when it is
-        // read.
-        let rights = cx.rights();
-        let mut subtrees = rights.paths(Verb::ZnodeWrite, name);
-        if subtrees.iter().any(|granted| granted.contains(&top)) {
-            subtrees = vec![top];
-        } else {
-            subtrees.retain(|granted| top.contains(granted));
-        }
         let choices = ImportChoices { to, substitute, replace: replace || only.is_some(), only };
         Ok(Some(Job {
             selection: Selection::Import { records, choices },
             consent: Consent { accepts_loss: without_undo, ..Consent::default() },
             path,
-            verbs: subtrees.into_iter().map(|subtree| (Verb::ZnodeWrite, subtree)).collect(),
+            verbs: write_verbs(cx, name, top),
             // An administrator can restore any znode, so they can also bring one back.
-            is_privileged: origin == Origin::Backup && rights.may(Verb::Admin, name),
+            is_privileged: origin == Origin::Backup && cx.rights().may(Verb::Admin, name),
         }))
     }
 
@@ -311,7 +304,7 @@ impl ZnodeService {
     }
 
     /// Advances the counters of znodes that earlier imports created. Their children must already
-    /// exist, or the counters end up too high.
+    /// exist, or the counters end up too high. Returns the parents that stay behind.
     #[boxed]
     pub async fn import_counters(
         &self,
@@ -320,42 +313,51 @@ impl ZnodeService {
         mut counters: Vec<Counter>,
         reason: &str,
         dry_run: bool,
-    ) -> Result<Submitted<Vec<ZnodePath>>> {
+        wait: Option<Duration>,
+    ) -> Result<Outcome<Vec<ZnodePath>>> {
         for counter in &counters {
             cx.authorize_at(Verb::ZnodeWrite, name, &counter.parent)?;
         }
         counters.retain(|counter| is_client_znode(&counter.parent));
         let Some(first) = counters.first().map(|counter| counter.parent.clone()) else {
-            return Ok(Submitted::Started(Vec::new()));
+            return Ok(Outcome::Done(Vec::new()));
         };
         self.lookup.status_of(name)?;
-        let session = self.require_session(cx, name, &first).await?;
-        let missing = session
-            .missing_steps(&counters)
-            .await
-            .map_err(|error| ZnodeAccessError::from(error).into_error(name, &first))?;
-        if dry_run || missing.iter().all(|steps| *steps == 0) {
-            return Ok(Submitted::Started(counters::over_budget(
-                counters.iter().map(|counter| &counter.parent).zip(missing),
-            )));
-        }
-        let details = json!({
-            "znode": first,
-            "counters": missing.iter().filter(|steps| **steps > 0).count(),
-        });
-        let audit = ChangeRecord {
-            action: AuditAction::ImportZnodes,
-            reason: self.validate_znode_reason(name, reason).await?,
-            path: first.clone(),
-            details,
-            undoes: None,
-            counters,
-            needs_undo: false,
-            clears: None,
+        let top = counters
+            .iter()
+            .fold(first.clone(), |top, counter| common_ancestor(top, &counter.parent));
+        let mut job = Job {
+            selection: Selection::Counters { counters: Vec::new() },
+            consent: Consent::default(),
+            path: first,
+            verbs: write_verbs(cx, name, top),
+            is_privileged: false,
         };
-        Ok(self
-            .submit_writes(cx, name, &first, session, Vec::new(), audit)
-            .await?
-            .map(|applied| applied.counters_behind))
+        let session = self.job_session(cx, name, &job).await?;
+        let behind = counters::find_behind(&session, &counters)
+            .await
+            .map_err(|error| ZnodeAccessError::from(error).into_error(name, &job.path))?;
+        if dry_run || behind.is_empty() {
+            let too_high = behind.into_iter().filter(|(_, steps)| *steps > MAX_COUNTER_STEPS);
+            return Ok(Outcome::Done(too_high.map(|(counter, _)| counter.parent).collect()));
+        }
+        let behind = behind.into_iter().map(|(counter, _)| (counter.parent, counter.next));
+        job.selection = Selection::Counters { counters: behind.collect() };
+        let submission =
+            Submission { reason: self.validate_znode_reason(name, reason).await?, wait };
+        let outcome = self.submit_job(cx, name, job, submission).await?;
+        Ok(outcome.map(|result| ImportSummary::from(result).counters_behind))
     }
+}
+
+/// Returns the verbs for writes at and below `top`. They may lie in several of the caller's
+/// subtrees, so each needs its own authorization.
+fn write_verbs(cx: &RequestContext, name: &EnsembleName, top: ZnodePath) -> Vec<(Verb, ZnodePath)> {
+    let mut subtrees = cx.rights().paths(Verb::ZnodeWrite, name);
+    if subtrees.iter().any(|granted| granted.contains(&top)) {
+        subtrees = vec![top];
+    } else {
+        subtrees.retain(|granted| top.contains(granted));
+    }
+    subtrees.into_iter().map(|subtree| (Verb::ZnodeWrite, subtree)).collect()
 }

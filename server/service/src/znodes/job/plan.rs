@@ -75,7 +75,7 @@ impl ZnodeService {
         if !job.is_privileged {
             // The credentials for one part of a file must not give access to its other parts.
             let mut path = job.path.clone();
-            if let Selection::Import { .. } = job.selection {
+            if let Selection::Import { .. } | Selection::Counters { .. } = job.selection {
                 path =
                     job.verbs.iter().fold(path, |top, (_, subtree)| common_ancestor(top, subtree));
             }
@@ -261,7 +261,9 @@ fn describe(job: &Job, totals: Option<&Totals>) -> Vec<Guard> {
             facts.push(ZnodeFact::First { paths: totals.first.clone() });
         }
         // Unless the job insists on an undo, a znode that wasn't read yet may still prevent one.
-        if totals.no_undo.is_some() || job.needs_undo(totals) || !is_partial {
+        let is_known = totals.no_undo.is_some() || job.needs_undo(totals) || !is_partial;
+        // No undo sets a counter back.
+        if is_known && !matches!(job.selection, Selection::Counters { .. }) {
             facts.push(ZnodeFact::Undo { missing: totals.no_undo });
         }
     }

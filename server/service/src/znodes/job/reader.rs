@@ -22,7 +22,7 @@ use super::{
     Job, Selection, Totals,
     change::Batch,
     source::{
-        Children, Choice, Import, Reading, RecordReader, Source, SubtreeAcl, SubtreeCopy,
+        Children, Choice, Counters, Import, Reading, RecordReader, Source, SubtreeAcl, SubtreeCopy,
         SubtreeDelete, SubtreeMove, Undo,
     },
 };
@@ -87,6 +87,10 @@ impl<'a> Reader<'a> {
                 let records = RecordReader::open(service, cx, name, records, choices).await?;
                 expected = choices.only.is_none().then_some(records.count);
                 Box::new(Import::new(records))
+            }
+            Selection::Counters { counters } => {
+                expected = Some(counters.len() as u64);
+                Box::new(Counters::new(counters))
             }
             Selection::Undo { spool, .. } => {
                 let undo = Undo::open(service, *spool).await?;

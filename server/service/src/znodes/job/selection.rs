@@ -61,6 +61,10 @@ pub enum Selection {
         records: Records,
         choices: ImportChoices,
     },
+    /// Parents, each once, with the number of its next sequential child.
+    Counters {
+        counters: Vec<(ZnodePath, u32)>,
+    },
     /// The change with this audit number, whose undo is in this spool.
     Undo {
         number: i64,
@@ -121,7 +125,7 @@ impl Job {
             Selection::Copy { .. } => DataAction::CopyZnode,
             Selection::Move { .. } => DataAction::MoveZnode,
             Selection::Clear { .. } => DataAction::ClearZnode,
-            Selection::Import { .. } => DataAction::ImportZnodes,
+            Selection::Import { .. } | Selection::Counters { .. } => DataAction::ImportZnodes,
             Selection::Undo { .. } => DataAction::UndoZnodeChange,
         }
     }
@@ -161,6 +165,7 @@ impl Job {
             Selection::Clear { filter, .. } if *filter != ClearFilter::default() => {
                 details["filter"] = json!(filter)
             }
+            Selection::Counters { counters } => details["counters"] = json!(counters.len()),
             Selection::Undo { number, .. } => details["undoes"] = json!(number),
             Selection::Clear { .. } | Selection::Import { .. } => {}
         }

@@ -1,6 +1,7 @@
 //! The sources of a job's changes: one for each kind of selection.
 
 mod children;
+mod counters;
 mod deletions;
 mod records;
 mod subtree;
@@ -11,6 +12,7 @@ use menagerie_zookeeper::session::Session;
 
 pub use self::{
     children::{Children, Choice, Kept},
+    counters::Counters,
     records::{Import, RecordReader},
     subtree::{SubtreeAcl, SubtreeCopy, SubtreeDelete, SubtreeMove},
     undo::Undo,

@@ -66,6 +66,27 @@ async fn copy_move_undo_and_import_keep_sequence_counters() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn import_of_counters_alone_advances_them_at_any_size() {
+    let fixture = Fixture::new("only-counters").await;
+    for name in ["/log", "/ledgers"] {
+        fixture.apply("create", json!({ "path": fixture.path(name) })).await;
+    }
+    // The first is immediate, and the second an operation.
+    for sequence in [40, 1_200] {
+        let counters = json!([
+            { "path": fixture.path("/log"), "sequence": sequence },
+            { "path": fixture.path("/ledgers"), "sequence": 90_000_000 },
+        ]);
+        for action in ["import?dryRun=true", "import"] {
+            let result = fixture.apply(action, json!({ "znodes": [], "counters": counters })).await;
+            assert_eq!(result["countersBehind"], json!([fixture.path("/ledgers")]), "{action}");
+        }
+        let next = "result = int(zk.create(root + '/log/', sequence=True)[-10:])";
+        assert_eq!(fixture.kazoo(&[next]).await, sequence);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn unrestorable_counter_is_reported() {
     let fixture = Fixture::new("large-counter").await;
     let znodes = json!([
