@@ -15,7 +15,9 @@ use crate::language::messages;
         "type": "urn:menagerie:busy",
         "title": "Not started: another operation holds this ensemble or the same znodes.",
         "status": 409,
-        "detail": "Wait until it has finished.",
+        "detail": "Wait until it has finished. If it is paused, continue or abort it. If you can't \
+            open it, it belongs to a tenant or to the shared ensemble: pass its ID or link to \
+            their administrator.",
         "kind": "busy",
         "operation": "0199c0de-0000-7000-8000-000000000001"
     })

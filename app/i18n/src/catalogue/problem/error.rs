@@ -406,7 +406,13 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
                 "Not started: another operation holds this ensemble or the same znodes.",
                 "未开始：另一个操作正占用此集群或相同的 znode。"
             ),
-            text!("Wait until it has finished.", "请等待其结束。"),
+            text!(
+                "Wait until it has finished. If it is paused, continue or abort it. If you can't \
+                 open it, it belongs to a tenant or to the shared ensemble: pass its ID or link to \
+                 their administrator.",
+                "请等待其结束。若已暂停，请继续或中止它。若无法打开，则它属于某个租户或共享集群：\
+                 请将其 ID 或链接交给对方的管理员。"
+            ),
         ),
         AppError::Blocked { fact } if let GuardFact::Policy(check) = &**fact => (
             message!("Blocked by a policy.", "策略不允许此变更。"),
