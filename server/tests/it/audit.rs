@@ -400,6 +400,29 @@ async fn rare_events_are_all_found_and_counted() {
 }
 
 #[tokio::test]
+async fn sweep_ends_abandoned_backups() {
+    let db = TestDatabase::new().await;
+    let mut numbers = Vec::new();
+    for (action, seconds) in [
+        (AuditAction::BackUp, 0),
+        (AuditAction::UploadBackup, 0),
+        (AuditAction::BackUp, 0),
+        (AuditAction::BackUp, 20),
+    ] {
+        let intent = AuditIntent { action, ..sign_in_intent("mei", seconds) };
+        numbers.push(db.store.begin_audit(&intent).await.unwrap());
+    }
+    let [abandoned, upload, done, _recent] = numbers[..] else { unreachable!() };
+    db.store.complete_audit(done, &AuditOutcome::done(at(1))).await.unwrap();
+
+    db.store.end_interrupted_changes(at(10), at(30)).await.unwrap();
+
+    let ended = "select intent from audit_event where refusal = 'interrupted' order by intent";
+    let ended: Vec<i64> = sqlx::query_scalar(ended).fetch_all(&db.pool).await.unwrap();
+    assert_eq!(ended, [abandoned, upload]);
+}
+
+#[tokio::test]
 async fn sweep_ends_abandoned_changes_and_leaves_their_undo_as_it_was() {
     let db = TestDatabase::new().await;
     let (name, path) = (EnsembleName::new("alpha", "orders", "zk"), ZnodePath::root());

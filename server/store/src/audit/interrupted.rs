@@ -13,6 +13,8 @@ const MAX_SWEPT_CHANGES: i64 = 500;
 impl Store {
     /// Ends the znode changes that began before `before` and are no operations. Also ends the
     /// restores of earlier releases, whose replicas can't be running any more.
+    ///
+    /// Backups are ended too. Nothing marks those as swept, so only a week of them is searched.
     pub async fn end_interrupted_changes(&self, before: Timestamp, now: Timestamp) -> Result<()> {
         run_query("end interrupted changes in the audit log", async {
             let mut tx = self.begin().await?;
@@ -27,7 +29,12 @@ impl Store {
                    where i.number in (select number from swept
                                       union all
                                       select number from restore
-                                      where operation is null and state = 'failed')
+                                      where operation is null and state = 'failed'
+                                      union all
+                                      select number from audit_event
+                                      where kind = 'intent'
+                                        and action in ('back_up', 'upload_backup')
+                                        and at < $1 and at > $1 - interval '7 days')
                      and i.kind = 'intent' and i.operation is null
                      and not exists (select from audit_event o
                                      where o.intent = i.number and o.kind = 'outcome')
