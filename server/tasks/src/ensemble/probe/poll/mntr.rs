@@ -3,7 +3,10 @@
 use menagerie_core::error::LogError;
 use menagerie_model::{
     MyId,
-    ensemble::member::{Mntr, Observation, Source},
+    ensemble::{
+        finding::Finding,
+        member::{Mntr, Observation, Source},
+    },
 };
 use menagerie_zookeeper::{admin_server, four_letter, four_letter::CommandError};
 use tokio::time::Instant;
@@ -11,7 +14,7 @@ use tokio::time::Instant;
 use super::ActivePoll;
 
 impl ActivePoll<'_> {
-    /// Returns whether the response was very large, or didn't come in time.
+    /// Returns whether to back off, because the response was very large or didn't come in time.
     pub(super) async fn poll_mntr(&mut self) -> bool {
         let prober = self.prober;
         let started_at = Instant::now();
@@ -34,7 +37,15 @@ impl ActivePoll<'_> {
             None if self.is_routine => {}
             None => self.update_status(),
         }
-        is_large || is_late
+        (is_large || is_late) && !self.leads_external_voters()
+    }
+
+    /// Returns whether this member's `mntr` is the only evidence of some voters. They would turn
+    /// unknown between two responses that are further apart than usual.
+    fn leads_external_voters(&self) -> bool {
+        let is_external = |finding: &Finding| matches!(finding, Finding::ExternalMembers { .. });
+        let row = self.prober.state.statuses.find(&self.poll.name);
+        self.poll.is_leader && row.is_some_and(|row| row.status.all_findings().any(is_external))
     }
 
     /// Queries the voting view. If a network policy drops packets, each attempt costs the full
