@@ -4,10 +4,7 @@
 use std::collections::HashMap;
 
 use menagerie_core::error::{Error, LogError};
-use menagerie_model::{
-    EnsembleName,
-    znodes::{ZnodePath, change::MAX_COUNTER_STEPS},
-};
+use menagerie_model::{EnsembleName, znodes::ZnodePath};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{Counter, ReadError, Write},
