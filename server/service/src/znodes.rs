@@ -39,7 +39,7 @@ mod view;
 
 use std::{sync::Arc, time::Duration};
 
-use futures::{StreamExt, TryStreamExt, stream};
+use futures::{Stream, StreamExt, TryStreamExt, stream};
 use menagerie_core::{
     clock::Clock,
     config::Config,
@@ -59,7 +59,7 @@ use menagerie_view::znodes::{
     page::{SessionOwner, ZnodePage},
 };
 use menagerie_zookeeper::{
-    session::Session,
+    session::{MAX_ACL_READS, Session},
     znodes::{NamesCache, ReadError, StatResult},
 };
 use typed_builder::TypedBuilder;
@@ -264,7 +264,28 @@ async fn join_within_bytes<T, E>(
     max_bytes: usize,
     size_of: impl Fn(&T) -> usize,
 ) -> Result<Vec<T>, E> {
-    let mut pending = stream::iter(requests).buffered(MAX_CONCURRENT_READS);
+    take_within_bytes(stream::iter(requests).buffered(MAX_CONCURRENT_READS), max_bytes, size_of)
+        .await
+}
+
+/// Like [`join_within_bytes`], for requests that use [`Session::acl_in_bulk`]. The first few go
+/// alone, because large ACLs mostly come together, and would end the batch.
+async fn join_acl_reads<T, E>(
+    mut requests: Vec<impl Future<Output = Result<T, E>>>,
+    max_bytes: usize,
+    size_of: impl Fn(&T) -> usize,
+) -> Result<Vec<T>, E> {
+    let rest = requests.split_off(requests.len().min(MAX_CONCURRENT_READS));
+    let first = stream::iter(requests).buffered(MAX_CONCURRENT_READS);
+    let pending = first.chain(stream::iter(rest).buffered(MAX_ACL_READS));
+    take_within_bytes(pending, max_bytes, size_of).await
+}
+
+async fn take_within_bytes<T, E>(
+    mut pending: impl Stream<Item = Result<T, E>> + Unpin,
+    max_bytes: usize,
+    size_of: impl Fn(&T) -> usize,
+) -> Result<Vec<T>, E> {
     let mut responses = Vec::new();
     let mut bytes = 0;
     while bytes <= max_bytes

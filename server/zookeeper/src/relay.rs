@@ -9,7 +9,8 @@
 //!   data length to -1.
 //! - **Limit a reply.** It buffers a frame of any size and then copies it, and the sizes of znodes
 //!   are unknown before a multi-read. The relay omits data beyond a [`DataBudget`], but the stat
-//!   keeps its length. Child names beyond the budget become empty.
+//!   keeps its length. Child names beyond the budget become empty, and so does a large ACL in a
+//!   read that is [marked](mark_if_small).
 //! - **Stream a list of children.** It only returns a `Vec<String>`: see [`listing`].
 //! - **Read an ACL with a character above U+FFFF.** ZooKeeper writes that as two surrogates, which
 //!   the library refuses as invalid UTF-8. The relay converts them.
@@ -42,6 +43,7 @@ use tokio::{
 use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
 use zookeeper_client::Stat;
 
+pub use self::acl::mark_if_small;
 use self::{
     frame::Frame,
     listing::{Listings, OnName},
@@ -152,7 +154,9 @@ enum PendingRead {
     /// A read with this operation code, whose reply must fit a [`DataBudget`].
     Limited(i32),
     Listing(OnName),
-    Acl,
+    Acl {
+        is_marked: bool,
+    },
 }
 
 /// The reads that await a reply, by xid.
@@ -209,7 +213,7 @@ async fn forward_requests(
             Some(operation @ (GET_DATA | GET_CHILDREN | MULTI_READ)) => {
                 Some(PendingRead::Limited(operation))
             }
-            Some(GET_ACL) => Some(PendingRead::Acl),
+            Some(GET_ACL) => Some(PendingRead::Acl { is_marked: acl::unmark(&mut request) }),
             Some(GET_CHILDREN_AND_STAT) => listings.redeem(&mut request).map(PendingRead::Listing),
             _ => None,
         };
@@ -240,8 +244,8 @@ async fn forward_replies(
             Some(PendingRead::Listing(on_name)) => {
                 listing::forward_reply(xid, body, &mut to, on_name).await?
             }
-            Some(PendingRead::Acl) if length as usize <= MAX_REQUEST_BYTES => {
-                acl::forward_reply(xid, body, &mut to).await?
+            Some(PendingRead::Acl { is_marked }) if length as usize <= MAX_REQUEST_BYTES => {
+                acl::forward_reply(xid, body, &mut to, is_marked).await?
             }
             Some(PendingRead::Limited(operation))
                 if operation != GET_DATA && length as usize > MAX_REPLY_DATA_BYTES =>
@@ -323,6 +327,32 @@ mod tests {
         .await
         .unwrap_err();
         assert_eq!(received, set_data(&ints(&[NULL])));
+    }
+
+    #[tokio::test]
+    async fn only_a_large_acl_of_a_marked_request_becomes_empty() {
+        let string = |text: &str| [&ints(&[text.len() as i32]), text.as_bytes()].concat();
+        let request = |path: &str| frame(&[&ints(&[9, GET_ACL]), &string(path)]);
+        let reply = |id: &str| {
+            let entry = [ints(&[31]), string("digest"), string(id)].concat();
+            frame(&[&ints(&[9, 0, 5, 0, 1]), &entry, &[7; STAT_BYTES]])
+        };
+        let (small, large) = (reply("user:hash"), reply(&"x".repeat(9_000)));
+        let empty = frame(&[&ints(&[9, 0, 5, 0, 0]), &[0; STAT_BYTES]]);
+        for (path, sent, expected) in [
+            (mark_if_small("/a"), &small, &small),
+            (mark_if_small("/a"), &large, &empty),
+            ("/a".to_owned(), &large, &large),
+        ] {
+            let (pending, listings) = (PendingReads::default(), Listings::default());
+            let (mut to_server, mut to_client) = (Vec::new(), Vec::new());
+            let requests = request(&path);
+            let from_client = BufReader::new(requests.as_slice());
+            forward_requests(from_client, &mut to_server, &pending, &listings).await.unwrap_err();
+            let from_server = BufReader::new(sent.as_slice());
+            forward_replies(from_server, &mut to_client, &pending).await.unwrap_err();
+            assert_eq!((to_server, &to_client), (request("/a"), expected));
+        }
     }
 
     #[tokio::test]

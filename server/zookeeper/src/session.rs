@@ -34,6 +34,11 @@ const SESSION_TIMEOUT: Duration = Duration::from_secs(20);
 /// The rounds of reads that all walks of a session have in flight together. Replies come in order,
 /// so every other request waits behind them.
 const MAX_WALK_ROUNDS: usize = 4;
+/// The bulk reads of ACLs that a session has in flight. A server stops reading from all its clients
+/// at `globalOutstandingLimit`, which is 1,000 and divided among the followers.
+pub const MAX_ACL_READS: usize = 192;
+/// Those of large ACLs, whose replies may have a megabyte each.
+const MAX_LARGE_ACL_READS: usize = 8;
 
 /// A member that a session can connect to.
 #[derive(Clone, Debug)]
@@ -145,6 +150,8 @@ pub struct Session {
     pub identity: Arc<Identity>,
     pub request_limit: Arc<RequestLimit>,
     pub(super) walk_rounds: Arc<Semaphore>,
+    pub(super) acl_reads: Arc<Semaphore>,
+    pub(super) large_acl_reads: Arc<Semaphore>,
     /// Shared by all clones, so that running work keeps its connection when the pool lets go of the
     /// session.
     _resources: Arc<dyn Any + Send + Sync>,
@@ -257,6 +264,8 @@ async fn connect(
                     identity,
                     request_limit: Arc::default(),
                     walk_rounds: Arc::new(Semaphore::new(MAX_WALK_ROUNDS)),
+                    acl_reads: Arc::new(Semaphore::new(MAX_ACL_READS)),
+                    large_acl_reads: Arc::new(Semaphore::new(MAX_LARGE_ACL_READS)),
                     _resources: resources.into(),
                 };
                 let Some(tenant) = tenant else { return Ok(session) };

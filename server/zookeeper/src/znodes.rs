@@ -174,7 +174,26 @@ impl Session {
 
     /// Reads a znode's ACL, like [`Self::acl`], and its stat.
     pub async fn acl_and_stat(&self, path: &ZnodePath) -> Result<(Vec<Acl>, Stat), ReadError> {
-        with_timeout(self.client.get_acl(path.as_str()))
+        self.read_acl(path.as_str()).await
+    }
+
+    /// Like [`Self::acl_and_stat`], for one of many reads that are sent together. They take turns,
+    /// so that few large ACLs are in flight.
+    pub async fn acl_in_bulk(&self, path: &ZnodePath) -> Result<(Vec<Acl>, Stat), ReadError> {
+        if path.as_str() != "/" {
+            let _turn = self.acl_reads.acquire().await.map_err(|_| ReadError::NoResponse(None))?;
+            let (acl, stat) = self.read_acl(&relay::mark_if_small(path.as_str())).await?;
+            if !acl.is_empty() {
+                return Ok((acl, stat));
+            }
+        }
+        let turn = self.large_acl_reads.acquire().await;
+        let _turn = turn.map_err(|_| ReadError::NoResponse(None))?;
+        self.acl_and_stat(path).await
+    }
+
+    async fn read_acl(&self, path: &str) -> Result<(Vec<Acl>, Stat), ReadError> {
+        with_timeout(self.client.get_acl(path))
             .await
             .map(|(acl, stat)| (acl.iter().map(convert::acl).collect(), convert::stat(&stat)))
     }

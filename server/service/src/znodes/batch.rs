@@ -24,7 +24,7 @@ use super::{
     ZnodeAccessError, acl_bytes,
     change::is_forbidden,
     comparer::{Data, Version, Wanted},
-    join_within_bytes, mask_digests,
+    join_acl_reads, mask_digests,
 };
 
 /// The limits for one batch.
@@ -287,7 +287,7 @@ pub(super) async fn read_batch(
     let znode_count = znodes.len();
     let requests: Vec<_> =
         znodes.into_iter().map(|znode| read_record(session, znode, is_hidden)).collect();
-    let records = join_within_bytes(requests, MAX_ACL_BYTES, |record| {
+    let records = join_acl_reads(requests, MAX_ACL_BYTES, |record| {
         record.as_ref().map_or(0, |record| acl_bytes(&record.acl))
     })
     .await?;
@@ -310,7 +310,7 @@ async fn read_record(
 ) -> Result<Option<Record>, ZnodeAccessError> {
     // This is read after the children were listed, so the counter is higher than every child's
     // number.
-    let (acl, stat) = match session.acl_and_stat(&znode.path).await {
+    let (acl, stat) = match session.acl_in_bulk(&znode.path).await {
         Err(ReadError::NoNode) => return Ok(None),
         acl => acl?,
     };

@@ -1,22 +1,51 @@
-//! Converts the strings in a reply to `getACL` to UTF-8.
+//! Converts the strings in a reply to `getACL` to UTF-8, and leaves out a large ACL on request.
 
 use std::io;
 
 use menagerie_model::znodes::join_surrogates;
-use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take};
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take, copy, sink};
 
-use super::{REPLY_HEADER_BYTES, int_at};
+use super::{PLACEHOLDER, REPLY_HEADER_BYTES, STAT_BYTES, int_at};
+
+/// The limit on the reply to a marked request.
+const MAX_SMALL_BYTES: u64 = 8 << 10;
+
+/// Returns the path for a request whose ACL comes back empty if it is large. It can't be the root,
+/// because a chroot would leave a slash at its end.
+pub fn mark_if_small(path: &str) -> String {
+    [path, &PLACEHOLDER].concat()
+}
+
+/// Takes the mark off a request, and returns whether it had one.
+pub fn unmark(request: &mut Vec<u8>) -> bool {
+    // The path follows the xid, the operation and its length, and ends the request.
+    let Some(path) = request.get(12..) else { return false };
+    let Some(path) = path.strip_suffix(PLACEHOLDER.as_bytes()) else { return false };
+    let length = path.len();
+    request[8..12].copy_from_slice(&(length as u32).to_be_bytes());
+    request.truncate(12 + length);
+    true
+}
 
 /// Forwards the reply. `from` holds everything after the xid.
 pub async fn forward_reply(
     xid: i32,
     mut from: Take<impl AsyncRead + Unpin>,
     to: &mut (impl AsyncWrite + Unpin),
+    is_marked: bool,
 ) -> io::Result<()> {
-    let mut body = vec![0; from.limit() as usize];
-    from.read_exact(&mut body).await?;
-    // A refusal has no entries, and a malformed reply is for the library to report.
-    let body = convert(&body).unwrap_or(body);
+    let body = if is_marked && from.limit() > MAX_SMALL_BYTES {
+        // The zxid and the error code stay. The count of entries and the stat are zero.
+        let mut body = vec![0; REPLY_HEADER_BYTES + STAT_BYTES];
+        from.read_exact(&mut body[..REPLY_HEADER_BYTES - 4]).await?;
+        copy(&mut from, &mut sink()).await?;
+        body
+    } else {
+        let mut body = vec![0; from.limit() as usize];
+        from.read_exact(&mut body).await?;
+        // A refusal has no entries, and a malformed reply is for the library to report.
+        convert(&body).unwrap_or(body)
+    };
     to.write_u32(body.len() as u32 + 4).await?;
     to.write_i32(xid).await?;
     to.write_all(&body).await

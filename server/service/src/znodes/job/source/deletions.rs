@@ -15,7 +15,7 @@ use menagerie_zookeeper::{
 use super::{Read, Reading};
 use crate::znodes::{
     job::change::{BATCH_BYTES, BATCH_ZNODES, Batch, Change},
-    join_within_bytes,
+    join_acl_reads,
 };
 
 /// An ancestor keeps this much data while its descendants are read.
@@ -85,7 +85,7 @@ impl Deletions {
             let size_of = |remains: &Remains| {
                 if let Remains::Recreation(write) = remains { write.bytes() } else { 0 }
             };
-            join_within_bytes(requests, 2 * BATCH_BYTES, size_of).await?
+            join_acl_reads(requests, 2 * BATCH_BYTES, size_of).await?
         } else {
             first.map(|_| Remains::Nothing).collect()
         };
@@ -143,8 +143,8 @@ async fn read_remains(
 
 /// Returns `None` if the ACL or its digests are hidden.
 pub async fn read_acl(session: &Session, path: &ZnodePath) -> Result<Option<Vec<Acl>>, ReadError> {
-    match session.acl(path).await {
-        Ok(acl) => Ok((!acl.iter().any(Acl::is_masked)).then_some(acl)),
+    match session.acl_in_bulk(path).await {
+        Ok((acl, _)) => Ok((!acl.iter().any(Acl::is_masked)).then_some(acl)),
         Err(ReadError::NoAuth) => Ok(None),
         Err(error) => Err(error),
     }

@@ -32,7 +32,7 @@ use crate::znodes::{
         change::{BATCH_BYTES, BATCH_ZNODES, Batch, Change},
         write_planner::{Existing, WritePlanner},
     },
-    join_within_bytes,
+    join_acl_reads,
 };
 
 /// A walk that counts the subtree, and holds it against what its user saw.
@@ -199,8 +199,7 @@ impl Source for SubtreeAcl {
         let earlier = if *reads_undo {
             let requests =
                 self.queue.iter().map(|znode| read_earlier_acl(session, &znode.path)).collect();
-            join_within_bytes(requests, BATCH_BYTES, |acl| acl.as_deref().map_or(0, acl_bytes))
-                .await?
+            join_acl_reads(requests, BATCH_BYTES, |acl| acl.as_deref().map_or(0, acl_bytes)).await?
         } else {
             vec![None; self.queue.len()]
         };
@@ -270,7 +269,7 @@ impl SubtreeCopy {
             self.queue.iter().map(|znode| read_acl_and_counter(session, znode)).collect();
         let size_of =
             |read: &Option<(Vec<Acl>, u32)>| read.as_ref().map_or(0, |(acl, _)| acl_bytes(acl));
-        let acls = join_within_bytes(requests, BATCH_BYTES, size_of).await?;
+        let acls = join_acl_reads(requests, BATCH_BYTES, size_of).await?;
         let mut records = Vec::new();
         for (WalkEntry { path, stat, data }, read) in self.queue.drain(..acls.len()).zip(acls) {
             let Some(((acl, sequence), target)) =
@@ -305,7 +304,7 @@ async fn read_acl_and_counter(
     if znode.stat.is_ephemeral() {
         return Ok(None);
     }
-    match session.acl_and_stat(&znode.path).await {
+    match session.acl_in_bulk(&znode.path).await {
         Ok((acl, stat)) => Ok(Some((acl, stat.next_sequence()))),
         Err(ReadError::NoNode) => Ok(None),
         Err(error) => Err(error),
