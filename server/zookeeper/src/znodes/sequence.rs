@@ -32,7 +32,7 @@ impl Session {
             StatResult::Stat(stat) => counter.next.saturating_sub(stat.next_sequence()),
             StatResult::Denied | StatResult::NotFound => counter.next,
         };
-        Ok(counters.iter().zip(self.stats(&parents).await?).map(missing).collect())
+        Ok(counters.iter().zip(self.stats_in_bulk(&parents).await?).map(missing).collect())
     }
 
     /// Advances a counter by `steps`, and returns whether it has reached its target. No client ever
