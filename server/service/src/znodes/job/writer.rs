@@ -19,6 +19,9 @@ use super::{
 };
 use crate::znodes::change::{blocked, is_child, map_refusal};
 
+/// The size of a job's transactions. The ensemble's other clients wait behind each.
+const WRITES_PER_TURN: usize = 250;
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Fate {
     Pending,
@@ -80,7 +83,7 @@ impl<'a> Writer<'a> {
     pub async fn apply_strictly(&mut self) -> Result<(), WriteError> {
         let pending = self.pending(0, self.writes.len());
         let writes = self.copy_writes(&pending);
-        self.send(&pending, &writes).await
+        self.send(&pending, &writes, usize::MAX).await
     }
 
     pub fn applied(&self) -> Vec<&Write> {
@@ -110,16 +113,20 @@ impl<'a> Writer<'a> {
             if let Some(refusal) = self.apply_range(start, end).await? {
                 return Ok(Some(refusal));
             }
-            let is_deleted = |index: &usize| {
-                self.fates[*index] == Fate::Applied
-                    && matches!(self.writes[*index].write, Write::Delete { .. })
-            };
-            if let Some(index) = (start..end).rfind(is_deleted) {
-                self.last_deleted = Some(self.writes[index].write.path().clone());
-            }
+            self.note_last_deleted(start, end);
             start = end;
         }
         Ok(None)
+    }
+
+    fn note_last_deleted(&mut self, start: usize, end: usize) {
+        let is_deleted = |index: &usize| {
+            self.fates[*index] == Fate::Applied
+                && matches!(self.writes[*index].write, Write::Delete { .. })
+        };
+        if let Some(index) = (start..end).rfind(is_deleted) {
+            self.last_deleted = Some(self.writes[index].write.path().clone());
+        }
     }
 
     /// Returns the `czxid` of the last znode that the part has created, unless that is gone.
@@ -145,7 +152,9 @@ impl<'a> Writer<'a> {
                 // They were compared a moment ago.
                 writes.iter_mut().for_each(Write::forget_czxid);
             }
-            let Err(error) = self.send(&pending, &writes).await else { return Ok(None) };
+            let sent = self.send(&pending, &writes, WRITES_PER_TURN).await;
+            let Err(error) = sent else { return Ok(None) };
+            self.note_last_deleted(start, end);
             if !error.is_refusal() {
                 return Err(ReadError::NoResponse(Some(error.cause)).into());
             }
@@ -184,7 +193,12 @@ impl<'a> Writer<'a> {
     }
 
     /// Sends the writes with these indexes, and notes their fates.
-    async fn send(&mut self, pending: &[usize], writes: &[Write]) -> Result<(), WriteError> {
+    async fn send(
+        &mut self,
+        pending: &[usize],
+        writes: &[Write],
+        per_turn: usize,
+    ) -> Result<(), WriteError> {
         if writes.iter().all(|write| matches!(write, Write::Acl { .. })) {
             let mut applied = Vec::new();
             let result = self.session.write_acls(writes, &mut applied).await;
@@ -195,7 +209,7 @@ impl<'a> Writer<'a> {
         let result = if self.cleared.is_some() {
             self.session.delete_unchanged(writes, &mut skipped).await
         } else {
-            self.session.write(writes, &mut self.created).await
+            self.write_in_turns(writes, per_turn).await
         };
         let done = result.as_ref().err().map_or(writes.len(), |error| error.done);
         pending[..done].iter().for_each(|index| self.fates[*index] = Fate::Applied);
@@ -204,6 +218,19 @@ impl<'a> Writer<'a> {
                 if skipped.is_gone { Fate::Unneeded } else { Fate::Left };
         }
         result
+    }
+
+    async fn write_in_turns(
+        &mut self,
+        writes: &[Write],
+        per_turn: usize,
+    ) -> Result<(), WriteError> {
+        for (turn, writes) in writes.chunks(per_turn).enumerate() {
+            let earlier = turn * per_turn;
+            let written = self.session.write(writes, &mut self.created).await;
+            written.map_err(|error| WriteError { done: earlier + error.done, ..error })?;
+        }
+        Ok(())
     }
 
     /// Settles the fate of the writes that needn't be sent, and returns the first conflict.
