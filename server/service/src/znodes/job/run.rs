@@ -28,7 +28,7 @@ use super::{
     Job, Selection, Totals,
     change::{Batch, Change, Condition, Finishing, PlannedWrite, UndoEntry},
     reader::Reader,
-    spool::{PartWriter, Target, lease_lost, unreadable},
+    spool::{PartWriter, Target, lease_lost, pack, unreadable},
     writer::{Fate, Writer},
 };
 use crate::{
@@ -359,7 +359,9 @@ impl<'a> Run<'a> {
         let in_database = Target { uses_store: false, ..self.target };
         // An empty list replaces that of an attempt which didn't get to save its progress.
         if !skipped.is_empty() || writer.is_resumed {
-            in_database.put(PartKind::Skipped, self.progress.applied_parts, &skipped, None).await?;
+            in_database
+                .put(PartKind::Skipped, self.progress.applied_parts, pack(&skipped)?)
+                .await?;
         }
         let progress = &mut self.progress;
         progress.newest_created =

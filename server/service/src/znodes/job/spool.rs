@@ -3,11 +3,16 @@
 
 use std::{
     io::{self, Read, Write},
+    mem,
     time::Duration,
 };
 
 use bytes::Bytes;
-use futures::{StreamExt, TryStreamExt, stream};
+use futures::{
+    FutureExt, StreamExt, TryStreamExt,
+    future::{BoxFuture, ready},
+    stream,
+};
 use lz4_flex::frame::{BlockSize, FrameDecoder, FrameEncoder, FrameInfo};
 use menagerie_core::error::{Error, LogError, Result};
 use menagerie_model::{
@@ -17,7 +22,7 @@ use menagerie_model::{
 };
 use menagerie_store::{Leaseholder, PartId, PartKind, StoredPart, UnusedPart};
 use serde::{Serialize, de::DeserializeOwned};
-use tokio::time::timeout;
+use tokio::{task::spawn_blocking, time::timeout};
 use uuid::Uuid;
 
 use crate::{
@@ -33,6 +38,9 @@ const PART_BYTES: usize = 2 << 20;
 const FOLDER: &str = ".znodes";
 const STORE_CHECK_TIMEOUT: Duration = Duration::from_secs(10);
 const MAX_SWEPT_PARTS: u32 = 2_000;
+
+/// The result of work on another thread, which goes on while nobody waits for it.
+pub type Underway<T> = BoxFuture<'static, Result<T>>;
 
 /// The spool that is being written.
 #[derive(Clone, Copy)]
@@ -53,11 +61,13 @@ pub struct PartWriter<'a, T> {
     bytes: usize,
     /// A secret znode whose data is among the items.
     secret: Option<ZnodePath>,
+    /// The previous part, which is encoded while this one fills.
+    packing: Option<Underway<Vec<u8>>>,
 }
 
-impl<'a, T: Serialize + Sync> PartWriter<'a, T> {
+impl<'a, T: Serialize + Send + Sync + 'static> PartWriter<'a, T> {
     pub const fn new(target: Target<'a>, kind: PartKind) -> Self {
-        Self { target, kind, parts: 0, items: Vec::new(), bytes: 0, secret: None }
+        Self { target, kind, parts: 0, items: Vec::new(), bytes: 0, secret: None, packing: None }
     }
 
     pub fn push(&mut self, item: T, bytes: usize) {
@@ -72,42 +82,58 @@ impl<'a, T: Serialize + Sync> PartWriter<'a, T> {
 
     pub async fn flush_if_full(&mut self) -> Result<()> {
         if self.items.len() >= PART_ITEMS || self.bytes >= PART_BYTES {
-            self.flush().await
+            self.end_part().await
         } else {
             Ok(())
         }
     }
 
+    /// Ends the present part, and waits until all parts are stored.
     pub async fn flush(&mut self) -> Result<()> {
+        self.end_part().await?;
+        self.store_previous().await
+    }
+
+    async fn end_part(&mut self) -> Result<()> {
         if self.items.is_empty() {
             return Ok(());
         }
-        self.target.put(self.kind, self.parts, &self.items, self.secret.take()).await?;
-        self.items.clear();
+        self.store_previous().await?;
+        let items = mem::take(&mut self.items);
+        match self.secret.take() {
+            Some(path) => self.target.put_secret(self.kind, self.parts, &items, &path).await?,
+            None => self.packing = Some(in_background(move || pack(&items))),
+        }
         self.bytes = 0;
         self.parts += 1;
         Ok(())
     }
+
+    async fn store_previous(&mut self) -> Result<()> {
+        let Some(packing) = self.packing.take() else { return Ok(()) };
+        self.target.put(self.kind, self.parts - 1, packing.await?).await
+    }
 }
 
 impl Target<'_> {
-    /// Stores one part. `secret` is a secret znode whose data it has.
-    pub async fn put(
+    /// Stores a part that has the data of the secret znode at `path`.
+    async fn put_secret(
         &self,
         kind: PartKind,
         number: u32,
         items: &(impl Serialize + Sync),
-        secret: Option<ZnodePath>,
+        path: &ZnodePath,
     ) -> Result<()> {
+        let cipher = self.service.access.credentials().cipher();
+        let cipher = cipher.ok_or_else(|| blocked(path, ZnodeBlocker::SecretNeedsKey))?;
+        let content = Some(cipher.encrypt(items).into_bytes());
         let id = PartId { spool: self.spool, kind, number };
-        if let Some(path) = secret {
-            let cipher = self.service.access.credentials().cipher();
-            let cipher = cipher.ok_or_else(|| blocked(&path, ZnodeBlocker::SecretNeedsKey))?;
-            let content = Some(cipher.encrypt(items).into_bytes());
-            return self.save(id, &StoredPart { content, file: None, is_encrypted: true }).await;
-        }
-        let content = pack(items)
-            .map_err(|error| Error::internal("could not encode znodes").with_source(error))?;
+        self.save(id, &StoredPart { content, file: None, is_encrypted: true }).await
+    }
+
+    /// Stores a part that [`pack`] has encoded.
+    pub async fn put(&self, kind: PartKind, number: u32, content: Vec<u8>) -> Result<()> {
+        let id = PartId { spool: self.spool, kind, number };
         let Some(files) = self.service.files().filter(|_| self.uses_store) else {
             return self
                 .save(id, &StoredPart { content: Some(content), file: None, is_encrypted: false })
@@ -170,7 +196,10 @@ impl ZnodeService {
     }
 
     /// Returns `None` if there is no such part.
-    pub(super) async fn find_part<T: DeserializeOwned>(&self, id: PartId) -> Result<Option<T>> {
+    pub(super) async fn find_part<T: DeserializeOwned + Send + 'static>(
+        &self,
+        id: PartId,
+    ) -> Result<Option<Underway<T>>> {
         let Some(StoredPart { content, file, is_encrypted }) = self.store.find_part(id).await?
         else {
             return Ok(None);
@@ -178,10 +207,8 @@ impl ZnodeService {
         let content = match (content, file) {
             (Some(content), _) if is_encrypted => {
                 let cipher = self.access.credentials().cipher().zip(str::from_utf8(&content).ok());
-                return cipher
-                    .and_then(|(cipher, text)| cipher.decrypt(text))
-                    .map(Some)
-                    .ok_or_else(unreadable);
+                let items = cipher.and_then(|(cipher, text)| cipher.decrypt(text));
+                return Ok(Some(ready(items.ok_or_else(unreadable)).boxed()));
             }
             (Some(content), _) => content,
             (None, file) => {
@@ -196,21 +223,26 @@ impl ZnodeService {
                 chunks.map_err(store_unavailable)?
             }
         };
-        let mut json = Vec::new();
-        FrameDecoder::new(content.as_slice())
-            .read_to_end(&mut json)
-            .map_err(|error| unreadable().with_source(error))?;
-        // The parser's message could quote the data of a znode.
-        serde_json::from_slice(&json).map(Some).map_err(|_| unreadable())
+        Ok(Some(in_background(move || unpack(&content))))
     }
 
-    pub(super) async fn read_part<T: DeserializeOwned>(
+    /// Fetches a part, and begins to decode it.
+    pub(super) async fn fetch_part<T: DeserializeOwned + Send + 'static>(
+        &self,
+        spool: Uuid,
+        kind: PartKind,
+        number: u32,
+    ) -> Result<Underway<Vec<T>>> {
+        self.find_part(PartId { spool, kind, number }).await?.ok_or_else(unreadable)
+    }
+
+    pub(super) async fn read_part<T: DeserializeOwned + Send + 'static>(
         &self,
         spool: Uuid,
         kind: PartKind,
         number: u32,
     ) -> Result<Vec<T>> {
-        self.find_part(PartId { spool, kind, number }).await?.ok_or_else(unreadable)
+        self.fetch_part(spool, kind, number).await?.await
     }
 
     pub(super) async fn remove_part(&self, part: &UnusedPart) -> Result<()> {
@@ -235,12 +267,31 @@ impl ZnodeService {
     }
 }
 
+fn in_background<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T> + Send + 'static,
+) -> Underway<T> {
+    let to_error = |error| Error::internal("could not convert stored znodes").with_source(error);
+    spawn_blocking(work).map(move |joined| joined.map_err(to_error)?).boxed()
+}
+
 /// Returns JSON in an LZ4 frame with a checksum.
-fn pack(items: &impl Serialize) -> io::Result<Vec<u8>> {
-    let format = FrameInfo::new().block_size(BlockSize::Max256KB).content_checksum(true);
-    let mut encoder = FrameEncoder::with_frame_info(format, Vec::new());
-    encoder.write_all(&serde_json::to_vec(items)?)?;
-    Ok(encoder.finish()?)
+pub fn pack(items: &impl Serialize) -> Result<Vec<u8>> {
+    let encode = || -> io::Result<Vec<u8>> {
+        let format = FrameInfo::new().block_size(BlockSize::Max256KB).content_checksum(true);
+        let mut encoder = FrameEncoder::with_frame_info(format, Vec::new());
+        encoder.write_all(&serde_json::to_vec(items)?)?;
+        Ok(encoder.finish()?)
+    };
+    encode().map_err(|error| Error::internal("could not encode znodes").with_source(error))
+}
+
+fn unpack<T: DeserializeOwned>(content: &[u8]) -> Result<T> {
+    let mut json = Vec::new();
+    FrameDecoder::new(content)
+        .read_to_end(&mut json)
+        .map_err(|error| unreadable().with_source(error))?;
+    // The parser's message could quote the data of a znode.
+    serde_json::from_slice(&json).map_err(|_| unreadable())
 }
 
 pub fn unreadable() -> Error {

@@ -17,6 +17,7 @@ use menagerie_model::{
 };
 use menagerie_store::PartKind;
 use menagerie_view::znodes::change::action::ZnodeAction;
+use uuid::Uuid;
 
 use super::{Read, Reading, Source};
 use crate::znodes::{
@@ -26,6 +27,7 @@ use crate::znodes::{
     job::{
         ImportChoices, Records, Upload,
         change::Batch,
+        spool::Underway,
         upload::expired,
         write_planner::{Existing, WritePlanner},
     },
@@ -49,6 +51,8 @@ pub struct RecordReader<'a> {
     first: Option<ZnodePath>,
     next_part: u32,
     parts: u32,
+    /// The next part, which is decoded while the one before is compared.
+    upcoming: Option<Underway<Vec<Record>>>,
     pub count: u64,
 }
 
@@ -80,6 +84,7 @@ impl<'a> RecordReader<'a> {
             first: None,
             next_part: 0,
             parts,
+            upcoming: None,
             count,
         })
     }
@@ -90,9 +95,7 @@ impl<'a> RecordReader<'a> {
         }
         let mut records = match self.records {
             Records::InMemory(records) => records.to_vec(),
-            Records::Uploaded(id) => {
-                self.service.read_part(*id, PartKind::Records, self.next_part).await?
-            }
+            Records::Uploaded(id) => self.read_part(*id).await?,
         };
         self.next_part += 1;
         if let Some(to) = &self.choices.to {
@@ -111,11 +114,26 @@ impl<'a> RecordReader<'a> {
             return Err(blocked(&record.path, ZnodeBlocker::Reserved));
         }
         // A comparison tells something about a znode, so even one that stays needs the right.
+        let rights = self.cx.rights();
         for record in &records {
-            self.cx.authorize_at(Verb::ZnodeWrite, self.name, &record.path)?;
+            if !rights.may_at(Verb::ZnodeWrite, self.name, &record.path) {
+                self.cx.authorize_at(Verb::ZnodeWrite, self.name, &record.path)?;
+            }
         }
         substitute_hidden_digests(&mut records, &self.choices.substitute)?;
         Ok(Some(records))
+    }
+
+    async fn read_part(&mut self, upload: Uuid) -> Result<Vec<Record>> {
+        let (service, number) = (self.service, self.next_part);
+        let records = match self.upcoming.take() {
+            Some(upcoming) => upcoming.await?,
+            None => service.read_part(upload, PartKind::Records, number).await?,
+        };
+        if number + 1 < self.parts {
+            self.upcoming = Some(service.fetch_part(upload, PartKind::Records, number + 1).await?);
+        }
+        Ok(records)
     }
 }
 

@@ -68,7 +68,9 @@ impl<'a> Undo<'a> {
             let part = service
                 .find_part::<Vec<u64>>(PartId { spool, kind: PartKind::Skipped, number })
                 .await?;
-            skipped.extend(part.unwrap_or_default());
+            if let Some(part) = part {
+                skipped.extend(part.await?);
+            }
         }
         skipped.sort_unstable();
         Ok(Self {
