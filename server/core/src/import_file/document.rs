@@ -17,6 +17,7 @@ use serde_json::{Deserializer, Map, Value};
 use super::{
     Limits, Line, Marks, Result, at_line,
     json::{ParsedSize, from_zk_shell, from_zoonavigator},
+    shorten,
     tree::{Position, Tree},
 };
 
@@ -191,12 +192,19 @@ impl Entries<'_, '_> {
         if fields.contains_key("path") {
             return self.add(Ok(fields.into()), None);
         }
-        has_head |= self.add_head(fields)?;
-        if has_head { Ok(()) } else { Err(self.fail(UNKNOWN)) }
+        if !has_head && !fields.contains_key("h") {
+            return Err(self.fail(UNKNOWN));
+        }
+        self.add_head(fields).map(drop)
     }
 
-    /// Adds the znode in `h`, and returns whether there is one.
+    /// Adds the znode in `h`, and returns whether there is one. Fails on an unknown key, which may
+    /// hold znodes that would be lost.
     fn add_head<E: de::Error>(&mut self, mut fields: Map<String, Value>) -> Result<bool, E> {
+        if let Some(key) = fields.keys().find(|key| !matches!(key.as_str(), "h" | "t")) {
+            let error = ImportFileError::UnknownKey { key: shorten(key) };
+            return Err(self.fail(ZnodeInputError::File(error)));
+        }
         let Some(head) = fields.remove("h") else { return Ok(false) };
         self.add(from_zoonavigator(head), None)?;
         Ok(true)

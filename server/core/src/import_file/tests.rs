@@ -265,6 +265,10 @@ fn errors_in_a_document_name_the_entry() {
         (r#"[{"path":"/a"},{"t":[]}]"#, ImportFileError::Unknown),
         (r#"{"/a":{},"b":{}}"#, ImportFileError::Unknown),
         (
+            r#"[{"h":{"path":"/a"}},{"h":{"path":"/b"},"children":[]}]"#,
+            ImportFileError::UnknownKey { key: "children".into() },
+        ),
+        (
             r#"[{"path":"/a"},{"t":[],"path":"/b"}]"#,
             ImportFileError::UnknownKey { key: "t".into() },
         ),
