@@ -414,7 +414,7 @@ mod tests {
             (refusal.clone(), refusal),
         ] {
             let mut received = Vec::new();
-            let pending = Mutex::new(HashMap::from([(9, PendingRead::Acl)]));
+            let pending = Mutex::new(HashMap::from([(9, PendingRead::Acl { is_marked: false })]));
             forward_replies(BufReader::new(sent.as_slice()), &mut received, &pending)
                 .await
                 .unwrap_err();
