@@ -62,9 +62,11 @@ async fn disconnected_cluster_keeps_cache_and_recovers() {
         cluster.unreachable_since().is_none().then_some(())
     })
     .await;
-    let new_ensemble =
-        cluster.observe(&env.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).pop();
-    assert!(new_ensemble.is_some(), "a change during the outage was missed");
+    // A resumed watch delivers its events a moment after it is open.
+    env.wait_for("the change during the outage", async || {
+        cluster.observe(&env.namespace, "zk-later", menagerie_model::Timestamp::from_ms(0)).pop()
+    })
+    .await;
     env.remove().await;
 }
 
