@@ -1,6 +1,7 @@
 //! Exact backups, restores and recoveries on real pods. Results are read with kazoo.
 
 mod applications;
+mod bring_back;
 mod diverged;
 mod drivers;
 mod faults;
