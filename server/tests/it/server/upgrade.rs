@@ -330,6 +330,11 @@ async fn operation_resumes_after_a_migration_and_restarts_no_member_twice() {
     assert!(server.terminate().success());
     assert_eq!(database.store.open_operations().await.unwrap().len(), 1);
 
+    // The released schema lacks these columns, and a restart doesn't need them.
+    for column in ["locked_host", "locked_subtrees", "account", "token", "retry_at"] {
+        let drop = format!("alter table operation drop column {column} cascade");
+        database.pool.execute(AssertSqlSafe(drop)).await.unwrap();
+    }
     let released = TestDatabase::at_schema(72).await;
     let copy = r#"pg_dump --data-only --table=operation --table=audit_event "$1" |
         psql --quiet --variable=ON_ERROR_STOP=1 "$2""#;
