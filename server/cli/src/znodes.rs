@@ -80,6 +80,9 @@ pub enum ZnodeCommand {
         /// Set the ACL without asking, even if it may leave Menagerie without READ or ADMIN.
         #[arg(long)]
         allow_lockout: bool,
+        /// Replace the ACL without asking, even if that can't be undone.
+        #[arg(long)]
+        without_undo: bool,
     },
     /// Replace a znode's data with --text, --file or --null.
     Set {
@@ -90,6 +93,9 @@ pub enum ZnodeCommand {
         /// The version that you read. Without it, the current one is replaced.
         #[arg(long)]
         version: Option<i64>,
+        /// Replace data without asking, even if that can't be undone.
+        #[arg(long)]
+        without_undo: bool,
     },
     /// Set the quota of a subtree. Without limits, remove the quota.
     Quota {

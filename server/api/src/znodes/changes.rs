@@ -159,6 +159,7 @@ pub(crate) async fn write(
         convert::parse_write(&body)?,
         Confirmation {
             needs_undo: body.needs_undo,
+            without_undo: body.without_undo,
             ..parse_confirmation(&body.reason, &body.confirm, &body.czxid)?
         },
     )

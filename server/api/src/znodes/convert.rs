@@ -67,6 +67,7 @@ pub fn parse_acl_confirmation(body: &SetZnodeAcl) -> Result<Confirmation<'_>> {
         expected,
         allows_lockout: body.allow_lockout,
         needs_undo: body.needs_undo,
+        without_undo: body.without_undo,
         ..parse_confirmation(&body.reason, &body.confirm, "")?
     })
 }

@@ -32,6 +32,12 @@ pub struct Change<'a> {
     pub submit: &'a SubmitArgs,
 }
 
+/// A flag that accepts a loss, with the edit that it makes to a request's body.
+pub struct LossFlag<'a, B> {
+    pub name: &'a str,
+    pub accept: fn(&mut B),
+}
+
 impl<'a> Change<'a> {
     pub fn new(
         client: &'a ApiClient,
@@ -67,16 +73,33 @@ impl<'a> Change<'a> {
     /// has `accept` edit the body, and posts it again.
     pub async fn post_or_ask<T: DeserializeOwned, B: Serialize>(
         &self,
-        mut body: B,
+        body: B,
         flag: &str,
         accept: fn(&mut B),
     ) -> Result<Option<Reply<T>>, Failure> {
-        match self.post(&body).await {
-            Err(Failure::Refused(problem)) if problem.confirmable => confirm(&problem.title, flag)?,
-            result => return result,
+        self.post_or_ask_each(body, vec![LossFlag { name: flag, accept }]).await
+    }
+
+    /// Like [`Self::post_or_ask`], for a change with several possible losses. Each refusal names
+    /// its flag, and an answer accepts only that loss.
+    pub async fn post_or_ask_each<T: DeserializeOwned, B: Serialize>(
+        &self,
+        mut body: B,
+        mut flags: Vec<LossFlag<'_, B>>,
+    ) -> Result<Option<Reply<T>>, Failure> {
+        loop {
+            let problem = match self.post(&body).await {
+                Err(Failure::Refused(problem)) if problem.confirmable => problem,
+                result => return result,
+            };
+            let Some(index) = flags.iter().position(|flag| problem.detail.contains(flag.name))
+            else {
+                return Err(Failure::Refused(problem));
+            };
+            let LossFlag { name, accept } = flags.remove(index);
+            confirm(&problem.title, name)?;
+            accept(&mut body);
         }
-        accept(&mut body);
-        self.post(&body).await
     }
 
     /// Asks for the result for as long as the response is an operation.

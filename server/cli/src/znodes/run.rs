@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::{
     DataArgs, SubmitArgs, TargetArgs, ZnodeCommand,
-    change::Change,
+    change::{Change, LossFlag},
     clear::clear,
     export::Export,
     folder,
@@ -71,10 +71,10 @@ pub(crate) async fn run(
             };
             post_change(Change::new(client, output, target, "create"), &body).await
         }
-        ZnodeCommand::Set { target, data, version } => {
-            set(client, output, target, data, *version).await
+        ZnodeCommand::Set { target, data, version, without_undo } => {
+            set(client, output, target, data, *version, *without_undo).await
         }
-        ZnodeCommand::Acl { target, entries, version, all, allow_lockout } => {
+        ZnodeCommand::Acl { target, entries, version, all, allow_lockout, without_undo } => {
             let version =
                 version_or_current(client, target, |stat| stat.aversion, *version).await?;
             let body = SetZnodeAcl {
@@ -86,11 +86,21 @@ pub(crate) async fn run(
                 acl: entries.clone(),
                 below: *all,
                 allow_lockout: *allow_lockout,
+                without_undo: *without_undo,
                 ..SetZnodeAcl::default()
             };
             let change = Change::new(client, output, target, "acl");
-            let accept = |body: &mut SetZnodeAcl| body.allow_lockout = true;
-            show_change(output, change.post_or_ask(body, "--allow-lockout", accept).await?)
+            let flags: Vec<LossFlag<'_, SetZnodeAcl>> = vec![
+                LossFlag {
+                    name: "--allow-lockout",
+                    accept: |body: &mut SetZnodeAcl| body.allow_lockout = true,
+                },
+                LossFlag {
+                    name: "--without-undo",
+                    accept: |body: &mut SetZnodeAcl| body.without_undo = true,
+                },
+            ];
+            show_change(output, change.post_or_ask_each(body, flags).await?)
         }
         ZnodeCommand::Quota { target, znodes, bytes, hard_znodes, hard_bytes } => {
             let body = SetZnodeQuota {
@@ -195,6 +205,7 @@ async fn set(
     target: &TargetArgs,
     data: &DataArgs,
     version: Option<i64>,
+    without_undo: bool,
 ) -> Result<(), Failure> {
     if data.text.is_none() && data.file.is_none() && !data.null {
         return Err(Failure::Usage("give the data with --text, --file or --null".into()));
@@ -207,6 +218,7 @@ async fn set(
         version: version_or_current(client, target, |stat| stat.version, version).await?,
         base64: Some(read_base64(data)?),
         null: data.null,
+        without_undo,
         ..WriteZnode::default()
     };
     // An empty file is what `get` writes for null or empty data, but also what any failed command
@@ -222,7 +234,9 @@ async fn set(
         }
         body.null = znode.data.is_some_and(|data| data.null);
     }
-    post_change(Change::new(client, output, target, "write"), &body).await
+    let change = Change::new(client, output, target, "write");
+    let accept = |body: &mut WriteZnode| body.without_undo = true;
+    show_change(output, change.post_or_ask(body, "--without-undo", accept).await?)
 }
 
 async fn plan_deletion(

@@ -7,8 +7,8 @@
 //! - A change or an undo never hits a znode that was recreated since it was read.
 //! - A conflict never loses the user's input.
 //! - A subtree is deleted only after its count was shown.
-//! - A delete without an undo, and an ACL that may lock Menagerie out, are refused unless the
-//!   caller confirms them.
+//! - A change that deletes or overwrites without an undo, and an ACL that may lock Menagerie out,
+//!   are refused unless the caller confirms them.
 //! - ZooKeeper's own znodes are never changed. Those of another owner are changed only after the
 //!   user types their name.
 //! - A change is never reported as not made while it may still be applied.
@@ -74,10 +74,10 @@ pub struct Confirmation<'a> {
     /// session or operator owns, or to lose a counter.
     pub typed_name: &'a str,
     pub expected: ObservedZxids,
-    /// Whether the change is refused if no undo can be stored. A delete is refused then anyway,
-    /// unless `without_undo` is set.
+    /// Whether the change is refused if no undo can be stored. One that deletes or overwrites is
+    /// refused then anyway, unless `without_undo` is set.
     pub needs_undo: bool,
-    /// Whether the caller accepts that deleted znodes are lost for good.
+    /// Whether the caller accepts that what is deleted or overwritten is lost for good.
     pub without_undo: bool,
     /// Whether the caller accepts an ACL that may lock Menagerie out.
     pub allows_lockout: bool,
@@ -153,10 +153,7 @@ impl ZnodeService {
                     blocked(path, ZnodeBlocker::Owned { by: ZnodeOwner::Session })
                 })
             }
-            Prepared::Znode { writes, details, is_ephemeral } => {
-                // An ephemeral znode would end with its session anyway, and its name has been
-                // typed.
-                let deletes_data = matches!(change, ZnodeChange::Delete { .. }) && !is_ephemeral;
+            Prepared::Znode { writes, details, loses_data, .. } => {
                 let record = ChangeRecord {
                     action: change.action().audit_action(),
                     reason,
@@ -164,7 +161,7 @@ impl ZnodeService {
                     details,
                     undoes: None,
                     counters: Vec::new(),
-                    needs_undo: needs_undo || (deletes_data && !without_undo),
+                    needs_undo: needs_undo || (loses_data && !without_undo),
                     clears: None,
                 };
                 self.submit_writes(cx, name, path, session, writes, record).await.map(Outcome::from)

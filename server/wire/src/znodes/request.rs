@@ -80,9 +80,12 @@ pub struct WriteZnode {
     /// The znode's name, required as confirmation if a client session or an operator owns it.
     #[schema(nullable = false)]
     pub confirm: String,
-    /// Reject the change if no undo data can be stored.
+    /// Reject the change if no undo data can be stored, even with `withoutUndo`.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
+    /// Replace data even if that can't be undone. Without it, such a change is refused.
+    #[serde(rename = "withoutUndo", skip_serializing_if = "crate::is_default")]
+    pub without_undo: bool,
     /// The reason for the audit log; at most 500 characters. Required unless a policy makes it
     /// optional.
     #[serde(default)]
@@ -125,9 +128,12 @@ pub struct SetZnodeAcl {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[schema(example = "0x100000042", nullable = false)]
     pub newest: String,
-    /// Reject the change if no undo data can be stored.
+    /// Reject the change if no undo data can be stored, even with `withoutUndo`.
     #[serde(rename = "needsUndo", skip_serializing_if = "crate::is_default")]
     pub needs_undo: bool,
+    /// Replace an ACL even if that can't be undone. Without it, such a change is refused.
+    #[serde(rename = "withoutUndo", skip_serializing_if = "crate::is_default")]
+    pub without_undo: bool,
     /// Accept an ACL that may leave Menagerie without READ or ADMIN, so that it can't undo the
     /// change.
     #[serde(rename = "allowLockout")]

@@ -32,7 +32,13 @@ use crate::znodes::{
 
 /// A change that is ready to be recorded.
 pub enum Prepared {
-    Znode { writes: Vec<Write>, details: Value, is_ephemeral: bool },
+    Znode {
+        writes: Vec<Write>,
+        details: Value,
+        is_ephemeral: bool,
+        /// Whether it deletes or overwrites something that only an undo brings back.
+        loses_data: bool,
+    },
     Subtree(Selection),
 }
 
@@ -69,6 +75,7 @@ pub(crate) async fn prepare(
     }
     session.sync().await?;
     let ObservedZxids { czxid, newest } = observed;
+    let mut loses_data = false;
     let (writes, is_ephemeral, details) = match change {
         ZnodeChange::Create { data, acl, mode, ttl_s, .. } => {
             let parent = path.parent().unwrap_or_else(ZnodePath::root);
@@ -103,6 +110,7 @@ pub(crate) async fn prepare(
         ZnodeChange::Write { data, version, .. } => {
             let stat = stat_unless_recreated(session, path, observed).await?;
             check_version(path, *version, stat.version)?;
+            loses_data = stat.data_length > 0;
             let details = json!({
                 "znode": path,
                 "version": version,
@@ -129,11 +137,13 @@ pub(crate) async fn prepare(
         ZnodeChange::Acl { acl, version, subtree_count, .. } => {
             let stat = stat_unless_recreated(session, path, observed).await?;
             check_version(path, *version, stat.aversion)?;
-            let acl = unmask(path, acl, session.acl(path).await?)?;
+            let current = session.acl(path).await?;
+            let acl = unmask(path, acl, current.clone())?;
             if let count @ Some(_) = *subtree_count {
                 let shown = Shown { count, czxid: Some(stat.czxid), newest };
                 return Ok(Prepared::Subtree(Selection::Acl { acl, version: *version, shown }));
             }
+            loses_data = acl != current;
             let masked: Vec<String> =
                 acl.iter().map(|entry| entry.clone().masked().to_string()).collect();
             let write = Write::Acl {
@@ -151,6 +161,8 @@ pub(crate) async fn prepare(
                 return Err(ZnodeAccessError::blocked(path, ZnodeBlocker::NotEmpty { children }));
             }
             check_version(path, version.unwrap_or(stat.version), stat.version)?;
+            // An ephemeral znode would end with its session anyway, and its name must be typed.
+            loses_data = !stat.is_ephemeral();
             let delete = Write::Delete {
                 path: path.clone(),
                 version: stat.version,
@@ -186,7 +198,7 @@ pub(crate) async fn prepare(
             }));
         }
     };
-    Ok(Prepared::Znode { writes, details, is_ephemeral })
+    Ok(Prepared::Znode { writes, details, is_ephemeral, loses_data })
 }
 
 /// Reports a version conflict before anything is recorded. The write's own version check catches a

@@ -258,7 +258,7 @@ impl Job {
     pub(super) const fn needs_undo(&self, totals: &Totals) -> bool {
         let loses_data = match self.selection {
             Selection::Delete { .. } | Selection::Clear { .. } => totals.deleted > totals.ephemeral,
-            Selection::Import { .. } => totals.replaced() > 0,
+            Selection::Import { .. } | Selection::Acl { .. } => totals.replaced() > 0,
             _ => false,
         };
         self.consent.needs_undo || (loses_data && !self.consent.accepts_loss)

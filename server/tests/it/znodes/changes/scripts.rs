@@ -75,3 +75,46 @@ async fn rest_refuses_a_loss_until_it_is_accepted() {
     }
     assert_eq!(fixture.kazoo(&state).await, json!([null, null, 1, 0]));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn secret_is_overwritten_only_once_the_loss_is_accepted() {
+    let mut fixture = Fixture::new("secret-loss").await;
+    // The test configuration lists `/secrets` as secret.
+    fixture.root = format!("/secrets{}", fixture.root);
+    fixture
+        .kazoo(&[
+            "zk.ensure_path(root + '/tree/child')",
+            "for name in ['a', 'b', 'form']: zk.create(f'{root}/{name}', b'old')",
+        ])
+        .await;
+    let [a, b, tree] = ["/a", "/b", "/tree"].map(|subpath| fixture.path(subpath));
+    let versions = [
+        "stats = [zk.exists(root + path) for path in ['/a', '/b', '/tree/child']]",
+        "result = [stat.version + stat.aversion for stat in stats]",
+    ];
+    let commands = [
+        ("set", vec![a.as_str(), "--text", "new", "--reason", "x"]),
+        ("acl", vec![b.as_str(), "world:anyone:ra", "--reason", "x"]),
+        ("acl", vec![tree.as_str(), "world:anyone:ra", "--all", "2", "--reason", "x"]),
+    ];
+    for (verb, arguments) in &commands {
+        let (code, output) = fixture.command(verb, arguments).await;
+        assert!(code == 3 && output.contains("add --without-undo"), "{verb}: {code} {output}");
+    }
+    assert_eq!(fixture.kazoo(&versions).await, json!([0, 0, 0]));
+    for (verb, mut arguments) in commands {
+        arguments.push("--without-undo");
+        let (code, output) = fixture.command(verb, &arguments).await;
+        assert_eq!(code, 0, "{verb}: {output}");
+    }
+    assert_eq!(fixture.kazoo(&versions).await, json!([1, 1, 1]));
+
+    // An empty znode has nothing to lose.
+    fixture.apply("write", json!({ "path": fixture.root, "version": 0, "text": "new" })).await;
+
+    // The form warns before it is submitted, and promises no undo.
+    grant_editor_role(&fixture.server).await;
+    let page = fixture.form("write", "/form").await;
+    assert_eq!(fixture.submit("write", &page, &[("data", "new")]).await.0, 303);
+    assert_eq!(fixture.bytes("/form").await.unwrap(), b"new");
+}

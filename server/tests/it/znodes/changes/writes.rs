@@ -415,8 +415,8 @@ async fn secret_data_is_not_stored_for_undo() {
         client.create("/secrets", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all())).await;
     let path = format!("/secrets{}", fixture.root);
     fixture.apply("create", json!({ "path": path, "text": "hunter2" })).await;
-    let changed =
-        fixture.apply("write", json!({ "path": path, "version": 0, "text": "hunter3" })).await;
+    let write = json!({ "path": path, "version": 0, "text": "hunter3", "withoutUndo": true });
+    let changed = fixture.apply("write", write).await;
     assert_eq!(fixture.undo(&changed).await.0, 409);
     let stored_rows: i64 =
         sqlx::query_scalar("select count(*) from znode_change where undo like '%aHVudGVy%'")
