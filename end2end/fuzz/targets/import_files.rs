@@ -27,7 +27,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     };
     assert!(!znodes.is_empty(), "an empty file must be an error");
     for znode in &znodes {
-        ZnodePath::parse_exported(znode["path"].as_str().unwrap()).unwrap();
+        ZnodePath::parse_imported(znode["path"].as_str().unwrap()).unwrap();
     }
 
     let lines: String = znodes.iter().map(|znode| format!("{znode}\n")).collect();

@@ -8,8 +8,7 @@ use serde::{Deserialize, Serialize};
 /// Limits of a path in a request. Reading a znode costs its length times its depth.
 pub const MAX_PATH_BYTES: usize = 32_000;
 pub const MAX_PATH_DEPTH: usize = 256;
-/// The limit on the length times the depth of a path from a tree. Whoever continues there holds the
-/// path of each ancestor.
+/// The limit on a path's length times the number of its ancestors whose paths are held at once.
 const MAX_ANCESTRY_BYTES: usize = 16 << 20;
 
 /// An absolute path that ZooKeeper accepts.
@@ -30,7 +29,7 @@ pub enum PathError {
     Character(char),
     /// Exceeds [`MAX_PATH_BYTES`] or [`MAX_PATH_DEPTH`].
     TooLong,
-    /// Exceeds the limit of [`ZnodePath::parse_exported`].
+    /// Exceeds the limit of [`ZnodePath::can_hold_ancestors`].
     TooLongForItsDepth,
 }
 
@@ -54,12 +53,19 @@ impl ZnodePath {
         Self::parse_exported(text)
     }
 
-    /// Parses a path that a walk has found: one in an imported file, or a cursor. It may be deeper
-    /// or longer than those that users can open.
+    /// Parses a path that a walk has found, for a caller that holds all of its ancestors: a cursor,
+    /// or a selected znode. It may be deeper or longer than those that users can open.
     pub fn parse_exported(text: &str) -> Result<Self, PathError> {
-        if text.len().saturating_mul(text.matches('/').count()) > MAX_ANCESTRY_BYTES {
+        let path = Self::parse_imported(text)?;
+        if !path.can_hold_ancestors(path.depth()) {
             return Err(PathError::TooLongForItsDepth);
         }
+        Ok(path)
+    }
+
+    /// Parses the path of an imported znode. It may have any depth, so [`Self::ancestry`] isn't
+    /// safe to call on it.
+    pub fn parse_imported(text: &str) -> Result<Self, PathError> {
         match text.chars().find(|c| matches!(c, '\u{e000}'..='\u{efff}' | '\u{10000}'..)) {
             Some(refused) => Err(PathError::Character(refused)),
             None => Self::parse(text),
@@ -148,6 +154,11 @@ impl ZnodePath {
     /// Returns the last segment, which is empty for the root.
     pub fn name(&self) -> &str {
         self.0.rsplit('/').next().unwrap_or_default()
+    }
+
+    /// Returns whether the paths of `count` of its ancestors may be held in memory at once.
+    pub fn can_hold_ancestors(&self, count: usize) -> bool {
+        self.0.len().saturating_mul(count) <= MAX_ANCESTRY_BYTES
     }
 
     /// Returns every path from the root to this one, inclusive.

@@ -170,7 +170,7 @@ pub fn parse_clear(body: &ClearZnode) -> Result<(ZnodeChange, Confirmation<'_>)>
 }
 
 pub fn parse_znode(body: &ZnodeRecord) -> Result<Record> {
-    let path = ZnodePath::parse_exported(&body.path)
+    let path = ZnodePath::parse_imported(&body.path)
         .map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
     let data = decode_data(body.text.as_deref(), body.base64.as_deref())?;
     let open = ["world:anyone:cdrwa".to_owned()];
@@ -193,7 +193,7 @@ pub fn parse_znode(body: &ZnodeRecord) -> Result<Record> {
 }
 
 pub fn parse_counter(body: ZnodeCounter) -> Result<Counter> {
-    let parent = ZnodePath::parse_exported(&body.path)
+    let parent = ZnodePath::parse_imported(&body.path)
         .map_err(|error| invalid_field(Field::Path, ZnodeInputError::Path(error)))?;
     Ok(Counter { parent, next: body.sequence })
 }

@@ -126,8 +126,8 @@ fn losses_in_tree(znodes: &BTreeMap<String, Znode>) -> Vec<String> {
 /// Refuses a znode before anything is written. A record without an ACL would open it to everyone.
 fn check(path: &str, znode: &Znode) -> Result<(), Failure> {
     let acl: Vec<Acl> = znode.acl.iter().flat_map(StoredAcl::entries).collect();
-    let problem = if ZnodePath::parse_exported(path).is_err() {
-        "is too long or too deep, or has a character that can't be imported".to_owned()
+    let problem = if ZnodePath::parse_imported(path).is_err() {
+        "is malformed, or has a character that can't be imported".to_owned()
     } else if acl.is_empty() {
         "has an ACL that the snapshot doesn't list. Name the folder with the snapshots and the \
          transaction logs"

@@ -133,7 +133,7 @@ fn read_line(line: &Line, limits: Limits) -> Result<Value> {
 /// Checks an object of Menagerie's own format, and returns its path.
 pub fn validate(znode: &Value) -> Result<ZnodePath> {
     let path = znode["path"].as_str().ok_or_else(|| invalid_value("path"))?;
-    let path = ZnodePath::parse_exported(path).map_err(ZnodeInputError::Path)?;
+    let path = ZnodePath::parse_imported(path).map_err(ZnodeInputError::Path)?;
     for (key, value) in znode.as_object().into_iter().flatten() {
         let is_valid = match (key.as_str(), value) {
             ("path", _)
@@ -256,6 +256,6 @@ mod tests {
 
     #[test]
     fn path_may_be_deeper_than_in_a_request() {
-        assert!(validate(&json!({ "path": "/d".repeat(2_000) })).is_ok());
+        assert!(validate(&json!({ "path": "/d".repeat(100_000) })).is_ok());
     }
 }

@@ -11,7 +11,7 @@ use std::{
 };
 
 use menagerie_model::znodes::{
-    ZnodePath,
+    PathError, ZnodePath,
     change::{ImportFileError, ZnodeInputError},
 };
 use parking_lot::Mutex;
@@ -123,10 +123,15 @@ impl Tree<'_> {
     /// replace them.
     pub fn imply_parents(&mut self, path: &ZnodePath) -> Result<()> {
         let mut next = path.parent();
+        let mut count = 0;
         while let Some(parent) = next
             && parent != ZnodePath::root()
             && self.index.get(parent.as_str()).map_err(spill_error)?.is_none()
         {
+            count += 1;
+            if !path.can_hold_ancestors(count) {
+                return Err(ZnodeInputError::Path(PathError::TooLongForItsDepth));
+            }
             self.implied_bytes += parent.as_str().len() as u64;
             if self.implied_bytes > self.max_bytes {
                 return Err(too_large(self.max_bytes));

@@ -73,7 +73,7 @@ impl Record {
 
     /// Converts a znode of an imported file, which its reader has checked.
     pub(super) fn from_imported(mut znode: Value) -> Result<Self, ZnodeInputError> {
-        let path = ZnodePath::parse_exported(znode["path"].as_str().unwrap_or_default())
+        let path = ZnodePath::parse_imported(znode["path"].as_str().unwrap_or_default())
             .map_err(ZnodeInputError::Path)?;
         let bytes = match (znode.get_mut("text").map(Value::take), znode["base64"].as_str()) {
             (_, Some(base64)) => {

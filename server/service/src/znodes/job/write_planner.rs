@@ -7,10 +7,15 @@ use std::{
     sync::Arc,
 };
 
-use menagerie_model::znodes::{
-    Acl, Stat, ZnodePath,
-    change::{MAX_COUNTER_STEPS, ZnodeBlocker, ZnodeMode},
-    versions::replicas_beside,
+use menagerie_core::error::Error;
+use menagerie_model::{
+    error::AppError,
+    requests::direct_change::common_ancestor,
+    znodes::{
+        Acl, PathError, Stat, ZnodePath,
+        change::{MAX_COUNTER_STEPS, ZnodeBlocker, ZnodeMode},
+        versions::replicas_beside,
+    },
 };
 use menagerie_zookeeper::{
     session::Session,
@@ -53,6 +58,55 @@ enum Known {
     },
 }
 
+/// The znodes that were met lately, and their ancestors.
+struct KnownZnodes {
+    recent: HashMap<ZnodePath, Known>,
+    recent_bytes: usize,
+    /// The first of the recent znodes.
+    anchor: ZnodePath,
+    /// The ancestors of `anchor`, by the length of their paths. The paths themselves would grow
+    /// with the square of the depth.
+    ancestors: HashMap<usize, Known>,
+}
+
+impl KnownZnodes {
+    fn new() -> Self {
+        Self {
+            recent: HashMap::new(),
+            recent_bytes: 0,
+            anchor: ZnodePath::root(),
+            ancestors: HashMap::new(),
+        }
+    }
+
+    fn get(&self, path: &ZnodePath) -> Option<&Known> {
+        match self.recent.get(path) {
+            None if path.contains(&self.anchor) => self.ancestors.get(&path.as_str().len()),
+            known => known,
+        }
+    }
+
+    fn insert(&mut self, path: &ZnodePath, known: Known) {
+        if self.recent_bytes > MAX_KNOWN_BYTES {
+            self.keep_ancestors_of(path);
+        }
+        self.recent_bytes += BYTES_PER_KNOWN + path.as_str().len();
+        self.recent.insert(path.clone(), known);
+    }
+
+    /// Forgets all other znodes. In the order of an export, none of them gets another child.
+    fn keep_ancestors_of(&mut self, path: &ZnodePath) {
+        let shared = common_ancestor(mem::replace(&mut self.anchor, path.clone()), path);
+        self.ancestors.retain(|length, _| *length <= shared.as_str().len());
+        for (ancestor, known) in self.recent.drain() {
+            if ancestor.contains(path) {
+                self.ancestors.insert(ancestor.as_str().len(), known);
+            }
+        }
+        self.recent_bytes = 0;
+    }
+}
+
 /// A znode as a record meets it.
 enum Counterpart {
     Missing,
@@ -80,8 +134,7 @@ pub struct WritePlanner {
     queue: Vec<Record>,
     /// The znodes of the next of them.
     read: HashMap<ZnodePath, Counterpart>,
-    known: HashMap<ZnodePath, Known>,
-    known_bytes: usize,
+    known: KnownZnodes,
     /// Most znodes share it with the one before.
     last_acl: Arc<[Acl]>,
     /// The counters that are too high unless enough children follow, with the steps that they lack.
@@ -96,8 +149,7 @@ impl WritePlanner {
             existing,
             queue: Vec::new(),
             read: HashMap::new(),
-            known: HashMap::new(),
-            known_bytes: 0,
+            known: KnownZnodes::new(),
             last_acl: Arc::default(),
             high_counters: HashMap::new(),
             written_tables: HashMap::new(),
@@ -246,7 +298,7 @@ impl WritePlanner {
                 *missing_steps
             }
         };
-        self.remember(&record.path, Known::Exists);
+        self.known.insert(&record.path, Known::Exists);
         let Counterpart::Different { stat, data, .. } = counterpart else {
             totals.same += 1;
             self.raise_counter(&record, missing_steps, batch, totals);
@@ -292,14 +344,14 @@ impl WritePlanner {
         self.note_counter(&path, sequence, totals);
         self.note_table(&path, 0, final_version);
         if *self.last_acl != *acl {
-            self.known_bytes += acl_bytes(&acl);
+            self.known.recent_bytes += acl_bytes(&acl);
             self.last_acl = acl.as_slice().into();
         }
         let planned = Known::Planned {
             acl: self.last_acl.clone(),
             checksum: Some(checksum(data.as_deref())),
         };
-        self.remember(&path, planned);
+        self.known.insert(&path, planned);
         let sequence = (sequence > 0).then_some(sequence);
         let write = Write::Create {
             path,
@@ -326,7 +378,7 @@ impl WritePlanner {
         if let Some(steps) = self.high_counters.get_mut(&parent) {
             *steps = steps.saturating_sub(1);
         }
-        if self.known.contains_key(&parent) {
+        if self.known.get(&parent).is_some() {
             return Ok(());
         }
         let mut missing = Vec::new();
@@ -337,11 +389,14 @@ impl WritePlanner {
             }
             match session.acl(&ancestor).await {
                 Err(ReadError::NoNode) if let Some(above) = ancestor.parent() => {
-                    missing.push(mem::replace(&mut ancestor, above))
+                    missing.push(mem::replace(&mut ancestor, above));
+                    if !path.can_hold_ancestors(missing.len()) {
+                        return Err(too_many_missing_parents(path).into());
+                    }
                 }
                 // Creating a child takes no right to read its parent.
                 Ok(_) | Err(ReadError::NoAuth) if missing.is_empty() => {
-                    self.remember(&ancestor, Known::Exists);
+                    self.known.insert(&ancestor, Known::Exists);
                     return Ok(());
                 }
                 Err(ReadError::NoAuth) => return Err(ZnodeAccessError::Denied(ancestor)),
@@ -349,21 +404,11 @@ impl WritePlanner {
             }
         };
         for parent in missing.into_iter().rev() {
-            self.remember(&parent, Known::Planned { acl: acl.clone(), checksum: None });
+            self.known.insert(&parent, Known::Planned { acl: acl.clone(), checksum: None });
             let write = Write::create(parent, Some(Vec::new()), acl.to_vec());
             batch.changes.push(Change::create(write, Some(Condition::MissingParent)));
         }
         Ok(())
-    }
-
-    fn remember(&mut self, path: &ZnodePath, known: Known) {
-        if self.known_bytes > MAX_KNOWN_BYTES {
-            // In the order of an export, no other znode gets another child.
-            self.known.retain(|ancestor, _| ancestor.contains(path));
-            self.known_bytes = 0;
-        }
-        self.known_bytes += BYTES_PER_KNOWN + path.as_str().len();
-        self.known.insert(path.clone(), known);
     }
 
     fn raise_counter(
@@ -449,5 +494,32 @@ impl WritePlanner {
         totals.raised_tables += 1;
         batch.changes.push(Change::set(path, data.clone(), Some(version), data, &stat));
         Ok(())
+    }
+}
+
+fn too_many_missing_parents(path: &ZnodePath) -> Error {
+    let path = path.as_str().chars().take(1024).collect();
+    Error::new(
+        AppError::BadPath { path, error: PathError::TooLongForItsDepth },
+        "could not plan the missing parents of a znode",
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn known_znodes_keep_only_ancestors_when_full() {
+        let path = |text: &str| ZnodePath::parse(text).unwrap();
+        let mut known = KnownZnodes::new();
+        for text in ["/a", "/a/b", "/a/b/c", "/a/d", "/a/d/e"] {
+            known.recent_bytes = MAX_KNOWN_BYTES + 1;
+            known.insert(&path(text), Known::Exists);
+        }
+        let is_known = ["/a", "/a/d", "/a/d/e", "/a/b", "/a/b/c", "/x"]
+            .map(|text| known.get(&path(text)).is_some());
+        assert_eq!(is_known, [true, true, true, false, false, false]);
+        assert_eq!((known.recent.len(), known.ancestors.len()), (1, 2));
     }
 }

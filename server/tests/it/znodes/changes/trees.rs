@@ -519,3 +519,38 @@ async fn export_refuses_excessively_deep_cursor() {
         assert_eq!(fixture.editor.get(&url).await.0, expected, "{levels} levels");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn export_of_3000_levels_is_imported_under_a_missing_parent() {
+    let fixture = Fixture::new("chain").await;
+    let helpers = "def chain(top): return [root + top + '/a' * depth for depth in range(3_000)]
+def commit(paths, add):
+    for start in range(0, len(paths), 100):
+        transaction = zk.transaction()
+        for path in paths[start:start + 100]: add(transaction, path)
+        assert not any(isinstance(reply, Exception) for reply in transaction.commit())";
+    let create = "commit(chain('/t'), lambda transaction, path: transaction.create(path, b'%d' % \
+        path.count('/')))";
+    fixture.kazoo(&[helpers, create]).await;
+    let (code, exported) = fixture.command("export", &[&fixture.path("/t")]).await;
+    assert_eq!((code, exported.lines().count()), (0, 3_000), "{exported:.500}");
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("chain.jsonl");
+    std::fs::write(&file, exported).unwrap();
+    let target = fixture.path("/missing/t");
+    let arguments = [file.to_str().unwrap(), "--under", target.as_str(), "--reason", "x"];
+    let (code, output) = fixture.command("import", &arguments).await;
+
+    // The chains go before anything is judged, because other tests walk the whole ensemble.
+    let compare_and_delete = [
+        helpers,
+        "delete = lambda transaction, path: transaction.delete(path)",
+        "commit(chain('/t')[::-1], delete)",
+        "stats = [(path, zk.exists_async(path)) for path in chain('/missing/t')]",
+        "found = [(path, zk.get_async(path)) for path, stat in stats if stat.get()]",
+        "result = sum(reply.get()[0] == b'%d' % (path.count('/') - 1) for path, reply in found)",
+        "commit([path for path, _ in reversed(found)], delete)",
+    ];
+    let equal = fixture.kazoo(&compare_and_delete).await;
+    assert_eq!((code, equal), (0, json!(3_000)), "{output:.500}");
+}
