@@ -240,15 +240,18 @@ impl SharedTree {
     }
 }
 
-struct ZnodeAcl {
-    path: ZnodePath,
-    acl: Vec<Acl>,
-    stat: Stat,
+pub(super) struct ZnodeAcl {
+    pub path: ZnodePath,
+    pub acl: Vec<Acl>,
+    pub stat: Stat,
 }
 
 /// Reads the ACLs of a walk's next znodes, without those that are hidden or gone. Returns `None` at
 /// its end.
-async fn read_acls(session: &Session, walk: &mut Walk) -> Result<Option<Vec<ZnodeAcl>>, ReadError> {
+pub(super) async fn read_acls(
+    session: &Session,
+    walk: &mut Walk,
+) -> Result<Option<Vec<ZnodeAcl>>, ReadError> {
     let mut paths = Vec::new();
     while paths.len() < MAX_CONCURRENT_READS
         && let Some(step) = walk.next(session).await?

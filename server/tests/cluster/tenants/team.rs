@@ -189,6 +189,8 @@ async fn team_gets_its_own_path_under_its_policy_and_nothing_of_its_neighbour() 
         .create("/open/to-all", b"", &CreateMode::Persistent.with_acls(Acls::anyone_all()))
         .await
         .unwrap();
+    let ephemeral = CreateMode::Ephemeral.with_acls(Acls::anyone_all());
+    client.create("/open/lock", b"", &ephemeral).await.unwrap();
     let outsider = fixture.connect_outside(&kafka).await;
     let root = chroot(&fixture.credentials(&cart).await.unwrap()).to_owned();
     let paths = ["/open", "/open/to-all"].map(|path| format!("{root}{path}"));
@@ -211,6 +213,9 @@ async fn team_gets_its_own_path_under_its_policy_and_nothing_of_its_neighbour() 
     }
     client.set_data("/open/to-all", b"still ours", None).await.unwrap();
     assert_eq!(plan().await["znodes"], 0);
+    assert_eq!(output.matches("closed as change").count(), 1, "{output}");
+    // The one undo outlasts the lock.
+    client.delete("/open/lock", None).await.unwrap();
     assert_eq!(
         shell
             .run(&["znodes", "undo", &name, output.split_whitespace().next_back().unwrap()])

@@ -1,37 +1,31 @@
-//! Finds the znodes of a tenant that others may read or write, and closes them as ordinary changes
-//! of ACLs.
-
-use std::mem::take;
+//! Finds the znodes of a tenant that others may read or write, and closes them in a job.
 
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
 };
-use menagerie_model::{
-    EnsembleName, Verb, audit::AuditAction, error::AppError, tenants::Tenant, znodes::ZnodePath,
-};
+use menagerie_model::{EnsembleName, Verb, tenants::Tenant, znodes::ZnodePath};
 use menagerie_view::{
     requests::page::Submitted,
     tenants::{Closed, ClosingPlan},
 };
 use menagerie_zookeeper::{
     session::Session,
-    znodes::{ReadError, Walk, Write},
+    znodes::{ReadError, Walk},
 };
-use serde_json::json;
 
-use super::{ZnodeAcl, read_acls};
+use super::read_acls;
 use crate::{
+    admission::operation::busy,
     boxed,
     lookup::require_tenant,
-    znodes::{AppliedChange, ZnodeAccessError, ZnodeService, change::ChangeRecord},
+    znodes::{
+        ZnodeAccessError, ZnodeService,
+        job::{Consent, Job, JobResult, Outcome, Selection, Submission},
+    },
 };
 
 const MAX_LISTED_PATHS: usize = 20;
-/// A change ends once it has reached one of these. Both leave room for one more read within the
-/// limits of an undo and a request.
-const WRITES_PER_CHANGE: usize = 4_000;
-const BYTES_PER_CHANGE: usize = 1 << 20;
 
 #[derive(Default)]
 pub(crate) struct OpenZnodes {
@@ -57,7 +51,9 @@ impl ZnodeService {
         cx: &RequestContext,
         name: &EnsembleName,
     ) -> Result<ClosingPlan> {
-        let (tenant, session) = self.open_for_closing(cx, name).await?;
+        let tenant = self.authorize_closing(cx, name)?;
+        let session = self.require_session(cx, name, &ZnodePath::root()).await?;
+        session.sync().await.map_err(|error| to_error(name, error))?;
         let open = search(&session, &tenant, MAX_LISTED_PATHS)
             .await
             .map_err(|error| to_error(name, error))?;
@@ -70,11 +66,7 @@ impl ZnodeService {
         })
     }
 
-    /// Closes the open znodes in changes that can each be undone. If the policies ask for a
-    /// request, it files only the first change.
-    ///
-    /// Ephemeral znodes get changes of their own, because the end of a session would keep the
-    /// others from being undone.
+    /// Closes the open znodes in one change that can be undone, and waits for its end.
     #[boxed]
     pub async fn close_open_znodes(
         &self,
@@ -82,92 +74,32 @@ impl ZnodeService {
         name: &EnsembleName,
         reason: &str,
     ) -> Result<Submitted<Closed>> {
-        let (tenant, session) = self.open_for_closing(cx, name).await?;
+        self.authorize_closing(cx, name)?;
         let reason = self.validate_znode_reason(name, reason).await?;
-        let mut closed = Closed::default();
-        let mut walk = Walk::new(&ZnodePath::root());
-        let (mut persistent, mut ephemeral) = (Vec::new(), Vec::new());
-        loop {
-            let znodes =
-                read_acls(&session, &mut walk).await.map_err(|error| to_error(name, error))?;
-            let has_ended = znodes.is_none();
-            for ZnodeAcl { path, acl, stat } in znodes.into_iter().flatten() {
-                if tenant.is_open_to_others(&acl)
-                    && session.identity.is_granted(&acl, |entry| entry.admin)
-                {
-                    let write = Write::Acl {
-                        path,
-                        acl: tenant.close(&acl).into(),
-                        version: stat.aversion,
-                        czxid: Some(stat.czxid),
-                    };
-                    if stat.is_ephemeral() { ephemeral.push(write) } else { persistent.push(write) }
-                }
+        let job = Job {
+            selection: Selection::OpenAcls,
+            consent: Consent { needs_undo: true, ..Consent::default() },
+            path: ZnodePath::root(),
+            verbs: vec![(Verb::ZnodeWrite, ZnodePath::root())],
+            is_privileged: false,
+        };
+        let submission = Submission { reason, wait: None };
+        match Box::pin(self.submit_job(cx, name, job, submission)).await? {
+            Outcome::Done(JobResult { applied: Some(applied), totals }) if totals.changed > 0 => {
+                let closed = Closed { znodes: totals.changed, changes: vec![applied.number] };
+                Ok(Submitted::Started(closed))
             }
-            for (writes, are_ephemeral) in [(&mut persistent, false), (&mut ephemeral, true)] {
-                if writes.is_empty() || !(has_ended || is_full(writes)) {
-                    continue;
-                }
-                let count = writes.len() as u64;
-                match Box::pin(self.submit_closing(cx, name, &session, take(writes), reason)).await
-                {
-                    Ok(Submitted::Started(applied)) => {
-                        closed.znodes += count;
-                        closed.changes.push(applied.number);
-                    }
-                    Ok(Submitted::Requested(id)) => return Ok(Submitted::Requested(id)),
-                    // Locks come and go. The finding reports those that stay open.
-                    Err(error)
-                        if are_ephemeral
-                            && matches!(
-                                error.kind,
-                                AppError::NoZnode { .. } | AppError::ZnodeBlocked { .. }
-                            )
-                            && closed.znodes > 0 => {}
-                    Err(error) => return Err(error),
-                }
-            }
-            if has_ended {
-                return Ok(Submitted::Started(closed));
-            }
+            Outcome::Done(_) => Ok(Submitted::Started(Closed::default())),
+            Outcome::Running(operation) => Err(busy(name, operation)),
+            Outcome::Requested(id) => Ok(Submitted::Requested(id)),
         }
     }
 
-    async fn open_for_closing(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-    ) -> Result<(Tenant, Session)> {
-        let root = ZnodePath::root();
-        cx.authorize_at(Verb::ZnodeWrite, name, &root)?;
+    fn authorize_closing(&self, cx: &RequestContext, name: &EnsembleName) -> Result<Tenant> {
+        cx.authorize_at(Verb::ZnodeWrite, name, &ZnodePath::root())?;
         cx.authorize(Verb::View, name)?;
         let status = self.lookup.status_of(name)?;
-        let tenant = require_tenant(&status)?.clone();
-        let session = self.require_session(cx, name, &root).await?;
-        session.sync().await.map_err(|error| to_error(name, error))?;
-        Ok((tenant, session))
-    }
-
-    async fn submit_closing(
-        &self,
-        cx: &RequestContext,
-        name: &EnsembleName,
-        session: &Session,
-        writes: Vec<Write>,
-        reason: &str,
-    ) -> Result<Submitted<AppliedChange>> {
-        let root = ZnodePath::root();
-        let record = ChangeRecord {
-            action: AuditAction::SetZnodeAcl,
-            reason,
-            path: root.clone(),
-            details: json!({ "znode": root, "znodes": writes.len(), "closes_open_znodes": true }),
-            undoes: None,
-            counters: Vec::new(),
-            needs_undo: true,
-            clears: None,
-        };
-        self.submit_writes(cx, name, &root, session.clone(), writes, record).await
+        require_tenant(&status).cloned()
     }
 }
 
@@ -188,11 +120,6 @@ async fn search(
         }
     }
     Ok(open)
-}
-
-fn is_full(writes: &[Write]) -> bool {
-    writes.len() >= WRITES_PER_CHANGE
-        || writes.iter().map(Write::bytes).sum::<usize>() >= BYTES_PER_CHANGE
 }
 
 fn to_error(name: &EnsembleName, error: ReadError) -> Error {

@@ -223,6 +223,7 @@ impl ZnodeService {
             Selection::Delete { .. }
                 | Selection::Clear { .. }
                 | Selection::Acl { .. }
+                | Selection::OpenAcls
                 | Selection::Move { .. }
         ) {
             steps.push(ZnodeStep::Finish);

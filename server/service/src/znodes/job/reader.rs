@@ -22,8 +22,8 @@ use super::{
     Job, Selection, Totals,
     change::Batch,
     source::{
-        Children, Choice, Counters, Import, Reading, RecordReader, Source, SubtreeAcl, SubtreeCopy,
-        SubtreeDelete, SubtreeMove, Undo,
+        Children, Choice, Counters, Import, OpenAcls, Reading, RecordReader, Source, SubtreeAcl,
+        SubtreeCopy, SubtreeDelete, SubtreeMove, Undo,
     },
 };
 use crate::znodes::{
@@ -74,6 +74,7 @@ impl<'a> Reader<'a> {
                 expected = shown.count;
                 Box::new(SubtreeAcl::new(path, acl, *version, *shown))
             }
+            Selection::OpenAcls => Box::new(OpenAcls::open(service, name)?),
             Selection::Copy { to, czxid } => {
                 let may_copy_digests = cx.rights().may_at(Verb::ZnodeWrite, name, path);
                 Box::new(SubtreeCopy::new(path, to, *czxid, may_copy_digests))

@@ -40,6 +40,8 @@ pub enum Selection {
         version: i32,
         shown: Shown,
     },
+    /// The znodes of a tenant that others may read or write, whichever they are at its start.
+    OpenAcls,
     Copy {
         to: ZnodePath,
         czxid: Option<Zxid>,
@@ -121,7 +123,7 @@ impl Job {
     pub const fn action(&self) -> DataAction {
         match self.selection {
             Selection::Delete { .. } => DataAction::DeleteZnode,
-            Selection::Acl { .. } => DataAction::SetZnodeAcl,
+            Selection::Acl { .. } | Selection::OpenAcls => DataAction::SetZnodeAcl,
             Selection::Copy { .. } => DataAction::CopyZnode,
             Selection::Move { .. } => DataAction::MoveZnode,
             Selection::Clear { .. } => DataAction::ClearZnode,
@@ -161,6 +163,7 @@ impl Job {
                 details["acl"] = json!(masked(acl));
                 details["znodes"] = json!(shown.count);
             }
+            Selection::OpenAcls => details["closes_open_znodes"] = json!(true),
             Selection::Copy { to, .. } | Selection::Move { to, .. } => details["to"] = json!(to),
             Selection::Clear { filter, .. } if *filter != ClearFilter::default() => {
                 details["filter"] = json!(filter)

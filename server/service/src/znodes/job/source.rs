@@ -3,6 +3,7 @@
 mod children;
 mod counters;
 mod deletions;
+mod open_acls;
 mod records;
 mod subtree;
 mod undo;
@@ -13,6 +14,7 @@ use menagerie_zookeeper::session::Session;
 pub use self::{
     children::{Children, Choice, Kept},
     counters::Counters,
+    open_acls::OpenAcls,
     records::{Import, RecordReader},
     subtree::{SubtreeAcl, SubtreeCopy, SubtreeDelete, SubtreeMove},
     undo::Undo,

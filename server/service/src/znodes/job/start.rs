@@ -193,6 +193,7 @@ impl ZnodeService {
             (Selection::Copy { .. } | Selection::Move { .. }, _) => {
                 details["znodes"] = json!(totals.created)
             }
+            (Selection::OpenAcls, _) => details["znodes"] = json!(totals.changed),
             (_, Some(cleared)) => {
                 details["children"] = json!(cleared.deleted);
                 details["znodes"] = json!(totals.deleted);

@@ -219,6 +219,10 @@ impl Source for Undo<'_> {
                 {
                     acls.push((found.znode.path, found.znode.stat, acl.clone(), *version));
                 }
+                // The ACL has gone with its znode. That must not keep the others from coming back,
+                // because locks and registrations come and go.
+                (Write::Acl { .. }, None) => {}
+                (Write::Acl { .. }, Some(found)) if found.znode.stat.is_ephemeral() => {}
                 (write, _) => return Err(superseded(write.path())),
             }
         }
