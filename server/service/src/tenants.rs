@@ -17,6 +17,7 @@ mod check;
 mod host;
 mod isolation;
 mod logins;
+mod progress;
 mod provision;
 mod save;
 mod sharing;

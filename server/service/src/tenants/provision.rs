@@ -26,7 +26,7 @@ use menagerie_store::StoredTenant;
 use menagerie_zookeeper::znodes::Write;
 use tracing::warn;
 
-use super::{TenantService, blocked};
+use super::{TenantService, blocked, progress::Walks};
 use crate::{boxed, znodes::chroot::SharedTree};
 
 const LISTING_DELAY: Duration = Duration::from_secs(1);
@@ -124,7 +124,8 @@ impl TenantService {
                     }
                 }
                 let tree = self.open_host(tenant).await?;
-                self.freeze_and_save(&tree, tenant).await?;
+                let saving = Box::pin(self.freeze_and_save(&tree, tenant));
+                self.with_progress(work, &tree, tenant, Walks::FreezeAndSave, saving).await?;
                 self.advance(work).await
             }
             TenantStep::DeleteZnodes | TenantStep::Revoke => self.remove_znodes(work, stored).await,
@@ -214,7 +215,8 @@ impl TenantService {
         tree.write(&writes).await?;
         tree.clear_below_quota(&tenant.chroot).await?;
         if stored.adopts {
-            tree.grant_existing_znodes(tenant).await?;
+            let granting = tree.grant_existing_znodes(tenant);
+            self.with_progress(work, &tree, tenant, Walks::Grant, granting).await?;
         }
         self.advance(work).await
     }
@@ -289,7 +291,9 @@ impl TenantService {
         let tree = self.open_host(tenant).await?;
         if !stored.owns_znodes {
             tree.thaw(&tenant.chroot).await?;
-            return tree.revoke(tenant).await;
+            return self
+                .with_progress(work, &tree, tenant, Walks::Revoke, tree.revoke(tenant))
+                .await;
         }
         // The step before skips the backup if it takes the shared ensemble for gone.
         if !stored.is_saved {

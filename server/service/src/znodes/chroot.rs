@@ -7,6 +7,8 @@ mod delete;
 mod isolation;
 mod open;
 
+use std::sync::atomic::{AtomicU64, Ordering};
+
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     EnsembleName, Role, Timestamp,
@@ -34,6 +36,7 @@ const ANY_VERSION: i32 = -1;
 pub(crate) struct SharedTree {
     name: EnsembleName,
     session: Session,
+    visited: AtomicU64,
 }
 
 impl ZnodeService {
@@ -46,7 +49,7 @@ impl ZnodeService {
         let session = session
             .await
             .map_err(|error: ZnodeAccessError| error.into_error(host, &ZnodePath::root()))?;
-        Ok(SharedTree { name: host.clone(), session })
+        Ok(SharedTree { name: host.clone(), session, visited: AtomicU64::new(0) })
     }
 
     /// Signs in as a tenant, reads its chroot, and returns what counts against its quota, if that
@@ -99,6 +102,22 @@ impl SharedTree {
     #[boxed]
     pub async fn has_reserved_znodes(&self, chroot: &ZnodePath) -> Result<bool> {
         Ok(self.acl(&chroot.child("zookeeper")).await?.is_some())
+    }
+
+    /// Returns the number of znodes that the chroot's quota counts, if it has one.
+    #[boxed]
+    pub async fn count_znodes(&self, chroot: &ZnodePath) -> Result<Option<u64>> {
+        let quota = self
+            .session
+            .quota(std::slice::from_ref(chroot))
+            .await
+            .map_err(|error| self.to_error(error, chroot))?;
+        Ok(quota.and_then(|quota| quota.znodes))
+    }
+
+    /// Returns how many znodes the walks that change ACLs have met, added up over all of them.
+    pub fn visited(&self) -> u64 {
+        self.visited.load(Ordering::Relaxed)
     }
 
     /// Measures a subtree. Returns `None` if it doesn't exist.
@@ -201,6 +220,7 @@ impl SharedTree {
             .await
             .map_err(|error| self.to_error(error, &tenant.chroot))?
         {
+            self.visited.fetch_add(znodes.len() as u64, Ordering::Relaxed);
             let mut writes = Vec::new();
             for ZnodeAcl { path, mut acl, stat } in znodes {
                 let is_granted =

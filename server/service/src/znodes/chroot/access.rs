@@ -1,6 +1,8 @@
 //! Takes the access to a chroot away: from all clients while it is saved, or from a deleted tenant
 //! for good.
 
+use std::sync::atomic::Ordering;
+
 use menagerie_core::error::{Error, Result};
 use menagerie_model::{
     tenants::{Tenant, freeze_acl, is_frozen, is_open_to_any_login, thaw_acl},
@@ -113,6 +115,7 @@ impl SharedTree {
                 .await
                 .map_err(|error| self.to_error(error, root))?
             {
+                self.visited.fetch_add(znodes.len() as u64, Ordering::Relaxed);
                 let mut writes = Vec::new();
                 for ZnodeAcl { path, acl, stat } in znodes {
                     let rewritten = rewrite(&path, acl.clone());
