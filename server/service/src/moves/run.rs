@@ -85,16 +85,19 @@ impl MoveService {
         let (progress, unrecorded) = (AtomicU64::new(0), Mutex::new(()));
         let total =
             self.state.statuses.find(&stored.state.source).and_then(|row| row.status.znodes);
+        let passes = count_passes(&stored.state);
         let copy = Box::pin(self.run_stage(work, &mut stored, &progress, &unrecorded));
         let result = tokio::select! {
             result = copy => Some(result),
-            () = report_until_stopped(work, &progress, total, &unrecorded) => None,
+            () = report_until_stopped(work, &progress, passes, total, &unrecorded) => None,
         };
         let Some(result) = result else {
             work.stop_if_asked().await;
             return Err(wait());
         };
-        work.report(progress.load(Ordering::Relaxed), None);
+        if let Ok(copy) = &result {
+            work.report(copy.znodes, None);
+        }
         record_result(&mut stored.state, &result);
         // The move was cancelled, and the engine has yet to see the abort.
         if !self.store.save_running_move(&work.lease, &stored).await? {
@@ -155,15 +158,31 @@ impl MoveService {
     }
 }
 
+/// Returns how often [`Run::copy`] compares the trees at most.
+fn count_passes(state: &Move) -> u64 {
+    match state.method {
+        MoveMethod::Exact => 1,
+        MoveMethod::Counters(_) if state.stage == MoveStage::Rehearsing => 4,
+        MoveMethod::Counters(_) => 2,
+    }
+}
+
+/// Gives each of the `passes` an equal share of the count.
+///
 /// Returns once the operation is to stop, at a moment when the move knows all its writes.
 async fn report_until_stopped(
     work: &Work,
     progress: &AtomicU64,
+    passes: u64,
     total: Option<u64>,
     unrecorded: &Mutex<()>,
 ) {
     while !work.is_asked_to_stop() {
-        work.report(progress.load(Ordering::Relaxed), total);
+        let done = progress.load(Ordering::Relaxed) / passes;
+        // The time before the first pass, as of a backup and a restore, says nothing about the pace.
+        if done > 0 {
+            work.report(done, total);
+        }
         sleep(REPORT_INTERVAL).await;
     }
     drop(unrecorded.lock().await);

@@ -188,7 +188,7 @@ impl Tree {
     }
 
     /// Compares `target` with this tree, and sends `writer` the changes that make them equal. Ends
-    /// early if the writer does.
+    /// early if the writer does. Adds the source's znodes to `progress`.
     ///
     /// It reads to the end even without one, or the rehearsal of a source in use would take less
     /// time than the stop.
@@ -201,7 +201,6 @@ impl Tree {
         writer: Option<mpsc::Sender<Changes>>,
         progress: &AtomicU64,
     ) -> Result<Differences> {
-        progress.store(0, Ordering::Relaxed);
         let skips_acls = |source: &Stat, target: &Stat| known_acls.are_equal(source, target);
         let mut pairs = read_pairs(self, target, &skips_acls).await?;
         let mut diff = Diff::new(own_writes);
