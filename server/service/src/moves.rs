@@ -215,7 +215,7 @@ impl MoveService {
         let intent = MoveIntent { action, source, source_uid: stored.source_uid.clone() };
         let step = if action == DataAction::CopyMove { MoveStep::Copy } else { MoveStep::Rehearse };
         let lock = self.admission.tree_lock(&state.target, vec![ZnodePath::root()]);
-        let plan = self.admission.plan_data(DataPlan {
+        let mut plan = self.admission.plan_data(DataPlan {
             ensemble: state.target.clone(),
             uid: stored.target_uid.clone(),
             intent: DataIntent { change: DataChange::Move(intent), lock },
@@ -223,6 +223,13 @@ impl MoveService {
             guards: guards.chain(checks).collect(),
             policy,
         });
+        // A rehearsal with counters takes further passes, which weren't timed.
+        if (action == DataAction::CopyMove || state.method == MoveMethod::Exact)
+            && let Some(rehearsal) = state.rehearsal
+            && let Some(planned) = plan.steps.first_mut()
+        {
+            planned.estimate_s = u16::try_from(rehearsal.duration_ms.div_ceil(1000)).unwrap_or(0);
+        }
         let details = with_ends(details, state);
         let audit_action = plan.intent.action().descriptor().audit_action;
         let [audit, _] = self.audit_intents(cx, audit_action, state, details.clone());

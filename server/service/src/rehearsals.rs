@@ -34,7 +34,7 @@ use menagerie_model::{
     error::AppError,
     form_field::{Field, FieldError},
     name::{self, MAX_LABEL_LEN, check_label},
-    operations::ControlRequest,
+    operations::{ControlRequest, OperationState, StepRecord},
     plan::{Guard, Plan},
     rehearsal::{MAX_EVERY_DAYS, Rehearsal, RehearsalSchedule, RehearsalStage},
     timestamp::{DAY, MINUTE},
@@ -229,7 +229,7 @@ impl RehearsalService {
         let lock = TreeLock { host: owner.ensemble.clone(), subtrees: Vec::new() };
         let steps = [RehearsalStep::Create, RehearsalStep::Restore, RehearsalStep::Remove];
         let fact = DataFact::Rehearsal(RehearsalFact::Copy { target, account });
-        let plan = self.admission.plan_data(DataPlan {
+        let mut plan = self.admission.plan_data(DataPlan {
             ensemble: owner.ensemble.clone(),
             uid: owner.ensemble_uid.clone(),
             intent: DataIntent { change, lock },
@@ -237,10 +237,29 @@ impl RehearsalService {
             guards: vec![Guard::passes(fact)],
             policy: None,
         });
+        let measured = self.last_proven_steps(&owner.ensemble_uid).await?;
+        for (planned, record) in plan.steps.iter_mut().zip(measured) {
+            if let Some((from, to)) = record.started_at.zip(record.ended_at) {
+                planned.estimate_s = u16::try_from(from.seconds_until(to)).unwrap_or(0);
+            }
+        }
         let write = RehearsalWrite { stored: stored.clone(), next_due };
         let subject = Some(SubjectWrite::Rehearsal(Box::new(write)));
         let options = BeginOptions { subject, ..BeginOptions::default() };
         self.admission.record_operation(plan, &describe(intent, stored), &options).await
+    }
+
+    /// Returns the steps of the last rehearsal that has proved a restore, if it has succeeded.
+    async fn last_proven_steps(&self, uid: &Uid) -> Result<Vec<StepRecord>> {
+        let all = self.store.rehearsals(uid).await?;
+        let proven = all.into_iter().find(|stored| stored.rehearsal.proof.is_some());
+        let Some(id) = proven.and_then(|stored| stored.rehearsal.own_operation) else {
+            return Ok(Vec::new());
+        };
+        Ok(match self.store.find_operation(&id).await? {
+            Some(operation) if operation.row.state == OperationState::Succeeded => operation.steps,
+            _ => Vec::new(),
+        })
     }
 
     /// Aborts an operation in Menagerie's name, unless it has ended.
