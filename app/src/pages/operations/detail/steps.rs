@@ -96,16 +96,20 @@ fn state_icon(state: StepState) -> impl IntoView {
 
 fn duration(record: &StepRecord, estimate_s: u16, now: Timestamp) -> impl IntoView + use<> {
     let text = &messages().time;
+    let is_data = matches!(record.step, Step::Data(_));
+    // A step of a data operation has an estimate only if an earlier run was measured.
+    let measured = (is_data && estimate_s > 0).then(|| (text.about)(u64::from(estimate_s) * 1000));
     match (record.state, record.started_at, record.ended_at) {
         (StepState::Skipped, _, _) => EitherOf3::A(messages().operation.skipped.to_owned()),
         (_, Some(from), Some(to)) => {
             EitherOf3::A((text.duration)((to.ms() - from.ms()).max(0) as u64))
         }
-        // It has no estimate, and its time stands still during a pause.
-        (StepState::Waiting, ..) if matches!(record.step, Step::Data(_)) => {
-            EitherOf3::A(String::new())
+        // Its time stands still during a pause.
+        (StepState::Waiting, ..) if is_data => EitherOf3::A(measured.unwrap_or_default()),
+        (_, Some(from), None) => {
+            let expected = measured.map(|measured| format!(" / {measured}"));
+            EitherOf3::B(view! { <Elapsed from now /> {expected} })
         }
-        (_, Some(from), None) => EitherOf3::B(view! { <Elapsed from now /> }),
         _ => EitherOf3::C((text.about)(u64::from(estimate_s) * 1000)),
     }
 }
