@@ -326,6 +326,10 @@ fn judge(planned: &PlannedWrite, stat: StatResult, is_resumed: bool) -> Verdict 
         (StatResult::Denied, _) => return Verdict::Conflict(ZnodeBlocker::HiddenAcl),
     };
     if planned.write.czxid().is_some_and(|czxid| czxid != stat.czxid) {
+        // Locks come and go.
+        if stat.is_ephemeral() && matches!(planned.write, Write::Acl { .. }) {
+            return Verdict::Is(Fate::Left);
+        }
         return Verdict::Conflict(ZnodeBlocker::Recreated);
     }
     let changed = ZnodeBlocker::Changed { version: stat.version };

@@ -11,7 +11,7 @@ use crate::{
     znodes::{
         ZnodeService,
         chroot::{ZnodeAcl, read_acls},
-        job::change::{BATCH_BYTES, BATCH_ZNODES, Batch, Change},
+        job::change::{Batch, Change},
     },
 };
 
@@ -21,10 +21,6 @@ pub struct OpenAcls {
     walk: Walk,
     /// The number of znodes at the tenant's last check.
     expected: Option<u64>,
-    /// These wait for the end, or until they fill a batch, because a lock that is taken anew stops
-    /// the job.
-    ephemeral: Vec<Change>,
-    has_ended: bool,
 }
 
 impl OpenAcls {
@@ -34,8 +30,6 @@ impl OpenAcls {
             tenant: require_tenant(&status)?.clone(),
             walk: Walk::new(&ZnodePath::root()),
             expected: status.znodes,
-            ephemeral: Vec::new(),
-            has_ended: false,
         })
     }
 }
@@ -43,14 +37,10 @@ impl OpenAcls {
 #[async_trait]
 impl Source for OpenAcls {
     async fn next(&mut self, reading: &mut Reading) -> Read<Option<Batch>> {
-        if self.has_ended {
-            return Ok(None);
-        }
         let Reading { session, totals, .. } = reading;
-        let znodes = read_acls(session, &mut self.walk).await?;
-        self.has_ended = znodes.is_none();
+        let Some(znodes) = read_acls(session, &mut self.walk).await? else { return Ok(None) };
         let mut batch = Batch::default();
-        for ZnodeAcl { path, acl, stat } in znodes.into_iter().flatten() {
+        for ZnodeAcl { path, acl, stat } in znodes {
             totals.read += 1;
             if !self.tenant.is_open_to_others(&acl)
                 || !session.identity.is_granted(&acl, |entry| entry.admin)
@@ -59,20 +49,9 @@ impl Source for OpenAcls {
             }
             totals.add_first(&path);
             let closed = self.tenant.close(&acl).into();
-            let change = Change::set_acl(path, closed, Some(acl), stat.aversion, stat.czxid);
-            if stat.is_ephemeral() {
-                self.ephemeral.push(change);
-            } else {
-                batch.changes.push(change);
-            }
+            batch.changes.push(Change::set_acl(path, closed, Some(acl), stat.aversion, stat.czxid));
         }
         totals.expected = self.expected.filter(|expected| *expected >= totals.read);
-        if self.has_ended
-            || self.ephemeral.len() >= BATCH_ZNODES
-            || self.ephemeral.iter().map(Change::bytes).sum::<usize>() >= BATCH_BYTES
-        {
-            batch.changes.append(&mut self.ephemeral);
-        }
         Ok(Some(batch))
     }
 }
