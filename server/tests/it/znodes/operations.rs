@@ -372,6 +372,15 @@ async fn restart_runs_beside_a_delete_and_restore_ends_it() {
     assert_eq!(outcomes, 1);
     let refused = begin(store, &restored, deletion(&restored)).await;
     assert!(matches!(refused, Err(BeginError::Busy(holder)) if holder == restore));
+
+    let recovered = EnsembleName::new("alpha", "orders", "c");
+    let ended = begin(store, &recovered, deletion(&recovered)).await.unwrap();
+    let recovery = begin(store, &recovered, Intent::Recover { lost: vec![2, 3] }).await.unwrap();
+    let ended = store.find_operation(&ended).await.unwrap().unwrap();
+    assert_eq!(
+        (ended.row.state, ended.failure),
+        (OperationState::Failed, Some(FailureReason::Superseded { by: recovery }))
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
