@@ -3,7 +3,7 @@
 #
 # `all` is `make test`. `external` runs the tests against programs that only Debian or a Go compiler can provide, and `keycloak`
 # those against the Keycloak that services/keycloak.sh has started. `record` saves a database of this build (released/README.md).
-# `chaos` is the part of `make chaos` that changes znodes under faults; it reads SEED and ROUNDS.
+# `chaos` is the part of `make chaos` that changes znodes and moves an ensemble under faults; it reads SEED and ROUNDS.
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -81,7 +81,7 @@ record() {
 
 chaos() {
   set_up
-  integration_tests chaos "Changes to znodes under faults" --test it --run-ignored only -E 'test(/^chaos::/)' --no-capture
+  integration_tests chaos "Changes to znodes and a move under faults" --test it --run-ignored only -E 'test(/^chaos::/)' --no-capture
 }
 
 case ${1:-} in

@@ -3,6 +3,7 @@
 //!
 //! `SEED` repeats the same changes and faults, and `ROUNDS` is the number of changes.
 
+mod moves;
 mod rig;
 mod tree;
 
@@ -109,7 +110,7 @@ fn draw(rng: &mut StdRng, fault: Fault) -> Interruption {
 
 impl Chaos {
     async fn start() -> Self {
-        let rig = Rig::start().await;
+        let rig = Rig::start(None).await;
         tree::fill(&rig.connect_string()).await;
         let tree = Tree::read(&rig.connect_string()).await;
         let backup_at = rig.back_up().await;

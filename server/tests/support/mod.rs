@@ -26,6 +26,7 @@ pub mod loopback;
 pub mod machines;
 pub mod member_proxy;
 pub mod members;
+pub mod move_target;
 pub mod node;
 pub mod node_label;
 pub mod operations;

@@ -1,6 +1,8 @@
 //! Menagerie, a Postgres of its own and three members as plain processes, with their faults.
 
-use std::{net::SocketAddr, time::Duration};
+mod target;
+
+use std::{net::SocketAddr, path::Path, time::Duration};
 
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};
@@ -8,6 +10,7 @@ use sqlx::{Connection, Executor, PgConnection};
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
 
+pub use self::target::Target;
 use crate::support::{
     environment::repository,
     loopback::ServerConfig,
@@ -21,8 +24,6 @@ use crate::support::{
 pub const NAME: &str = "by_address/vm/zk";
 pub const ENSEMBLE: &str = "/ensembles/by_address/vm/zk";
 const MEMBERS: u8 = 3;
-/// The position of the step that writes, also in a restore.
-const WRITE_STEP: usize = 1;
 const TIMEOUT: Duration = Duration::from_secs(300);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Longer than the interval at which the engine looks for a pause or an abort.
@@ -34,6 +35,8 @@ pub enum Fault {
     CrashPostgres,
     KillLeader,
     KillFollower,
+    /// Kills the only member of a move's target.
+    KillTarget,
     Pause,
     Abort,
 }
@@ -53,15 +56,21 @@ pub struct Request {
     pub action: &'static str,
     path: String,
     body: Value,
+    /// The position of the step that writes.
+    write_step: usize,
 }
 
 impl Request {
     pub fn change(action: &'static str, body: Value) -> Self {
-        Self { action, path: format!("{ENSEMBLE}/znode/{action}?wait=0"), body }
+        Self { action, path: format!("{ENSEMBLE}/znode/{action}?wait=0"), body, write_step: 1 }
     }
 
     pub fn restore(body: Value) -> Self {
-        Self { action: "restore", path: format!("{ENSEMBLE}/restores"), body }
+        Self { action: "restore", path: format!("{ENSEMBLE}/restores"), body, write_step: 1 }
+    }
+
+    fn write_state<'a>(&self, operation: &'a Value) -> &'a str {
+        operation["progress"][self.write_step]["state"].as_str().unwrap()
     }
 }
 
@@ -73,13 +82,15 @@ pub struct Outcome {
 }
 
 /// A Postgres that is removed when dropped. The one of the other tests must not crash.
-struct Postgres;
+struct Postgres {
+    name: &'static str,
+}
 
 impl Postgres {
     /// Runs a verb of `postgres.sh`, and returns what it prints.
     fn run(&self, verb: &str, arguments: &[&str]) -> String {
         let mut command = std::process::Command::new(repository("end2end/local/postgres.sh"));
-        let output = command.args([verb, "chaos-znodes"]).args(arguments).output().unwrap();
+        let output = command.args([verb, self.name]).args(arguments).output().unwrap();
         assert!(output.status.success() || std::thread::panicking(), "{verb}: {output:?}");
         String::from_utf8_lossy(&output.stdout).trim().to_owned()
     }
@@ -107,19 +118,22 @@ pub struct Rig {
     listen: SocketAddr,
     config: String,
     machines: Machines,
+    target: Option<Target>,
     postgres: Postgres,
     _backups: TempDir,
 }
 
 impl Rig {
-    pub async fn start() -> Self {
+    /// With a `target`, the three members are the source of a move.
+    pub async fn start(target: Option<Target>) -> Self {
         let machines = Machines::spawn(MEMBERS, |_| ServerConfig {
             version: "3.9.7".into(),
             files: Default::default(),
             // A member keeps its last 500 transactions in memory, and replays its log at a start.
             jvm_flags: vec!["-Xmx1500m".into(), "-Dzookeeper.snapSizeLimitInKb=65536".into()],
         });
-        let postgres = Postgres;
+        let postgres =
+            Postgres { name: if target.is_some() { "chaos-moves" } else { "chaos-znodes" } };
         let database_url = postgres.create().await;
         machines.wait_until_serving().await;
 
@@ -145,8 +159,10 @@ impl Rig {
              log = {{ format = 'text', filter = 'warn' }}
              [backup]
              folder = '{}'
-             exact = {{ key = 'a key for backups, as long as it must be' }}",
-            backups.path().display()
+             exact = {{ key = 'a key for backups, as long as it must be' }}
+             {}",
+            backups.path().display(),
+            target.as_ref().map(Target::to_config).unwrap_or_default()
         );
         let mut rig = Self {
             editor,
@@ -155,6 +171,7 @@ impl Rig {
             listen,
             config,
             machines,
+            target,
             postgres,
             _backups: backups,
         };
@@ -208,21 +225,29 @@ impl Rig {
             202 => &response["id"],
             _ => panic!("the {} was refused: {response}", request.action),
         };
-        let url = format!("/operations/{}", id.as_str().unwrap());
+        self.follow(request, &format!("/operations/{}", id.as_str().unwrap()), interruption).await
+    }
+
+    async fn follow(
+        &mut self,
+        request: &Request,
+        url: &str,
+        interruption: Option<Interruption>,
+    ) -> Outcome {
         let has_landed = match interruption {
-            Some(interruption) => self.interrupt(request, &url, interruption).await,
+            Some(interruption) => self.interrupt(request, url, interruption).await,
             None => false,
         };
         loop {
-            let operation = self.wait_for(request, &url, has_stopped).await;
+            let operation = self.wait_for(request, url, has_stopped).await;
             if operation["state"] != "paused" {
                 self.wait_until_ready().await;
                 let text = |key: &str| operation[key].as_str().unwrap_or_default().to_owned();
                 return Outcome { state: text("state"), why: text("why"), has_landed };
             }
             assert!(operation["why"].is_null(), "it has paused itself: {operation}");
-            self.control(request, &url, "continue").await;
-            self.wait_for(request, &url, |operation| operation["state"] != "paused").await;
+            self.control(request, url, "continue").await;
+            self.wait_for(request, url, |operation| operation["state"] != "paused").await;
         }
     }
 
@@ -232,8 +257,9 @@ impl Rig {
             Fault::KillFollower => self.find_member("follower").await,
             _ => self.find_member("leader").await,
         };
-        let has_begun =
-            |operation: &Value| write_state(operation) != "waiting" || has_stopped(operation);
+        let has_begun = |operation: &Value| {
+            request.write_state(operation) != "waiting" || has_stopped(operation)
+        };
         let before = self.wait_for(request, url, has_begun).await;
         sleep(plan.delay).await;
         match plan.fault {
@@ -244,13 +270,18 @@ impl Rig {
                 self.postgres.run("start", &[]);
             }
             Fault::KillLeader | Fault::KillFollower => self.machines.kill(victim),
+            Fault::KillTarget => self.target().kill().await,
             Fault::Pause | Fault::Abort => {
+                let written = match &self.target {
+                    Some(target) => target.pid_file(),
+                    None => self.machines.data_folder(victim).with_file_name("pid"),
+                };
                 // Without a stall, the step could end before the engine has seen the request.
-                self.signal(victim, Signal::STOP);
+                signal(&written, Signal::STOP);
                 let control = if plan.fault == Fault::Pause { "pause" } else { "abort" };
                 self.control(request, url, control).await;
                 sleep(STALL).await;
-                self.signal(victim, Signal::CONT);
+                signal(&written, Signal::CONT);
                 self.wait_for(request, url, has_stopped).await;
             }
         }
@@ -262,11 +293,11 @@ impl Rig {
             sleep(plan.outage).await;
             self.machines.restart(victim);
         }
-        write_state(&before) == "running" && write_state(&after) != "done"
+        request.write_state(&before) == "running" && request.write_state(&after) != "done"
     }
 
     fn client(&self, request: &Request) -> &ApiClient {
-        if request.action == "restore" { &self.admin } else { &self.editor }
+        if matches!(request.action, "restore" | "copy_move") { &self.admin } else { &self.editor }
     }
 
     async fn control(&self, request: &Request, url: &str, control: &str) {
@@ -277,7 +308,12 @@ impl Rig {
     }
 
     /// Returns the operation as soon as it meets the condition.
-    async fn wait_for(&self, request: &Request, url: &str, is_met: fn(&Value) -> bool) -> Value {
+    async fn wait_for(
+        &self,
+        request: &Request,
+        url: &str,
+        is_met: impl Fn(&Value) -> bool,
+    ) -> Value {
         let mut operation = Value::Null;
         let polling = async {
             loop {
@@ -286,7 +322,7 @@ impl Rig {
                     break;
                 }
                 // Only the start of the write step needs a prompt reaction.
-                let is_early = write_state(&operation) == "waiting";
+                let is_early = request.write_state(&operation) == "waiting";
                 sleep(if is_early { POLL_INTERVAL } else { 10 * POLL_INTERVAL }).await;
             }
         };
@@ -298,6 +334,9 @@ impl Rig {
     async fn wait_until_ready(&self) {
         self.machines.wait_until_serving().await;
         get(&self.editor, &format!("{ENSEMBLE}/znode?path=/")).await;
+        if let Some(target) = &self.target {
+            target.wait_until_serving(&self.admin).await;
+        }
     }
 
     /// Kills the process, if there is one, and starts another.
@@ -319,16 +358,11 @@ impl Rig {
         }
         panic!("the ensemble has no {mode}");
     }
-
-    fn signal(&self, ordinal: u8, signal: Signal) {
-        let file = self.machines.data_folder(ordinal).with_file_name("pid");
-        let pid = std::fs::read_to_string(file).unwrap().parse().unwrap();
-        kill_process(Pid::from_raw(pid).unwrap(), signal).unwrap();
-    }
 }
 
-fn write_state(operation: &Value) -> &str {
-    operation["progress"][WRITE_STEP]["state"].as_str().unwrap()
+fn signal(pid_file: &Path, signal: Signal) {
+    let pid = std::fs::read_to_string(pid_file).unwrap().parse().unwrap();
+    kill_process(Pid::from_raw(pid).unwrap(), signal).unwrap();
 }
 
 fn has_stopped(operation: &Value) -> bool {

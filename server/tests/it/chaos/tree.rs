@@ -10,13 +10,13 @@ pub const ROOT: &str = "/c";
 pub const SOURCE: &str = "/c/t";
 pub const COPY: &str = "/c/u";
 
-/// Long paths make these 4,000 znodes take several parts of an operation. Data is null, empty or
-/// binary, and most counters are ahead of the children.
+/// Each branch has 200 leaves. Data is null, empty or binary, and most counters are ahead of the
+/// children.
 const FILL: &str = "acl = [make_acl('world', 'anyone', all=True)]
 acl.append(make_acl('ip', '10.0.0.1', read=True))
 zk.create(root, b'top', makepath=True)
-for branch in range(20):
-    parent = zk.create(f'{root}/{branch:02}' + 'x' * 2_000, None, acl=acl)
+for branch in range(branches):
+    parent = zk.create(f'{root}/{branch:02}' + 'x' * padding, None, acl=acl)
     for _ in range(branch % 3): zk.delete(zk.create(parent + '/consumed'))
     t = zk.transaction()
     for n in range(200):
@@ -28,8 +28,22 @@ const DELETE_LEAVES: &str = "for branch in zk.get_children(root):
     for leaf in zk.get_children(f'{root}/{branch}'): t.delete(f'{root}/{branch}/{leaf}')
     t.commit()";
 
+/// Long paths make these 4,000 znodes take several parts of an operation.
 pub async fn fill(address: &str) {
-    kazoo(address, SOURCE, &[FILL]).await;
+    kazoo(address, SOURCE, &["branches, padding = 20, 2_000", FILL]).await;
+}
+
+/// Replaces the children of [`ROOT`] by one tree with short paths.
+pub async fn replace(address: &str, name: &str, branches: usize) {
+    let create = format!("branches, padding = {branches}, 0");
+    let earlier =
+        kazoo(address, ROOT, &["zk.ensure_path(root)", "result = zk.get_children(root)"]).await;
+    for child in earlier.as_array().unwrap() {
+        let top = format!("{ROOT}/{}", child.as_str().unwrap());
+        kazoo(address, &top, &[DELETE_LEAVES, "zk.delete(root, recursive=True)"]).await;
+    }
+    let overwrite = format!("zk.set('{ROOT}', root.encode())");
+    kazoo(address, &format!("{ROOT}/{name}"), &[&create, FILL, &overwrite]).await;
 }
 
 pub async fn wipe(address: &str) {
