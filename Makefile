@@ -88,9 +88,11 @@ incidents: ## provoke real faults, check the named cause and follow the advice; 
 
 chaos: ## run random operations under random faults, verified by querying the members directly; SEED=n replays a run; OPERATIONS=n (default 500); ROUNDS=n changes to znodes (default 42)
 	@$(TIERS)/fast.sh chaos
+	@$(TIERS)/cluster.sh chaos
 	@$(LOCAL)/chaos.sh run
 
 chaos-down: ## clean up after an interrupted `make chaos`
+	@$(TIERS)/cluster.sh down tenants
 	@$(LOCAL)/chaos.sh down
 
 bench: ## benchmark a release build with 1,000 ensembles; reports ratios to baselines, and is not a timed test

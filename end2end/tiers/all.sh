@@ -28,6 +28,7 @@ packages() {
 chaos() {
   export MENAGERIE_CHAOS_INDEX=$((FIRST_NODE_INDEX + 4))
   SEED=${SEED:-1} ROUNDS=7 "$TIERS/fast.sh" chaos
+  "$TIERS/cluster.sh" chaos
   SEED=${SEED:-1} OPERATIONS=20 KILLS=8 MINUTES=2 "$LOCAL/chaos.sh" run --ensembles own,others --each 2
 }
 

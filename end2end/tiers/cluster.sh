@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# cluster.sh test [NEXTEST_ARGUMENT...] | smoke | exclusive | lone | chart | incidents [NAME...] | audit [FILTER] | down [NODE]: tests on real pods (server/tests/cluster). Needs root.
+# cluster.sh test [NEXTEST_ARGUMENT...] | smoke | exclusive | lone | chaos | chart | incidents [NAME...] | audit [FILTER] | down [NODE]: tests on real pods (server/tests/cluster). Needs root.
 #
-# The node stays up for the next run, until `down`. Only `lone`, `chart` and `incidents` remove theirs.
+# The node stays up for the next run, until `down`. Only `lone`, `chaos`, `chart` and `incidents` remove theirs.
 set -euo pipefail
 # shellcheck source=end2end/tiers/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -68,6 +68,15 @@ lone() {
   run "Faults and their alerts" --run-ignored only -E 'test(/^lone::/) - test(/^lone::operation_/)' --no-capture
 }
 
+# chaos: the part of `make chaos` that changes a tenant and rehearses a restore under faults. Its node is gone before that of the next part starts.
+chaos() {
+  install
+  # shellcheck disable=SC2329 # lib.sh calls it at the exit.
+  clean_up() { remove_node tenants; }
+  use_node tenants $((FIRST_NODE_INDEX + 4))
+  run "A tenant and a rehearsal under faults" --run-ignored only -E 'test(/::chaos::/)' --no-capture
+}
+
 # chart: the image has a development build, unless PROFILE names another.
 chart() {
   install
@@ -105,7 +114,7 @@ case ${1:-} in
   test) on_shared_node "Cluster tests" "${@:2}" ;;
   smoke) on_shared_node "Create, scale, restart, secure, share, restore, delete" -E 'test(/^(smoke|backups::point_in_time|tenants::team)::/)' ;;
   exclusive) on_shared_node "Tests that run alone" --run-ignored only -E 'test(/::exclusive::/)' --no-capture ;;
-  lone | chart | incidents | audit) "$@" ;;
+  lone | chaos | chart | incidents | audit) "$@" ;;
   down) remove_node "${2:-test}" ;;
   *) sed -n 2p "$0" >&2; exit 2 ;;
 esac

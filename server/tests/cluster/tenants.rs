@@ -2,6 +2,7 @@
 
 mod applications;
 mod changes;
+mod chaos;
 mod faults;
 mod host;
 mod sharing;

@@ -29,6 +29,23 @@ pub async fn kazoo(address: &str, root: &str, lines: &[&str]) -> Value {
         .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)))
 }
 
+/// Works like [`kazoo`], with a client that signs in by SASL.
+pub async fn kazoo_as(
+    username: &str,
+    password: &str,
+    address: &str,
+    root: &str,
+    lines: &[&str],
+) -> Value {
+    let sasl = "dict(mechanism='DIGEST-MD5', username=sys.argv[3], password=sys.argv[4])";
+    let prelude = PRELUDE.replace("KazooClient(", &format!("KazooClient(sasl_options={sasl}, "));
+    let script = format!("{prelude}{}\nprint(json.dumps(result))\nzk.stop()", lines.join("\n"));
+    let arguments = ["-c", script.as_str(), address, root, username, password];
+    let output = python().args(arguments).output().await.unwrap();
+    serde_json::from_slice(&output.stdout)
+        .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)))
+}
+
 /// The znodes of a server by path, each with its `data` in Base64, its `acl` and its `stat`.
 pub type Tree = BTreeMap<String, Value>;
 
