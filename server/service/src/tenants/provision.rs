@@ -46,7 +46,10 @@ impl TenantService {
         if self.lookup.tenant_of(&tenant.name).is_none() {
             return Err(StepError::Wait { delay: LISTING_DELAY, cause: None });
         }
-        let result = Box::pin(self.take_step(work, &stored, step)).await;
+        let result = match Box::pin(self.take_step(work, &stored, step)).await {
+            Err(error) if error.kind == AppError::CannotRecord => return Err(retry(error)),
+            result => result,
+        };
         let failure = result.as_ref().err().map(|error| to_failure(step, error));
         let last = work.plan.steps.last().map(|planned| &planned.step);
         if failure.is_none() && last == Some(&Step::Data(DataStep::Tenant(step))) {
