@@ -12,29 +12,22 @@ mod volume;
 
 use std::{fs, path::PathBuf};
 
-use k8s_openapi::api::core::v1::Secret;
-use kube::{
-    Api,
-    api::{Patch, PatchParams, PostParams},
-};
 use serde_json::{Value, json};
 
 use crate::support::{
-    ensemble::{EnsembleOptions, TestEnsemble},
+    ensemble::TestEnsemble,
     kazoo::kazoo,
     loopback::{LoopbackEnsemble, Server, ServerConfig, server_folder},
     machines::{allow, save_address},
+    move_target::start_target,
     operations::{wait_until, wait_until_healthy},
     postgres::TestDatabase,
     shell::Shell,
-    test_server::{TestServer, config, test_cluster},
+    test_server::{TestServer, config},
     users::{ApiClient, api_client},
 };
 
 const SOURCE: &str = "by_address/vm/zk";
-/// The super-user with the password `test`.
-const SUPER_USER_FLAG: &str =
-    "-Dzookeeper.DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
 /// A standalone server that keeps its address when it starts again.
 struct Source {
@@ -159,36 +152,4 @@ impl Fixture {
     async fn read_move(&self) -> Value {
         self.admin.get(&format!("/ensembles/{SOURCE}/moves")).await.1["items"][0].take()
     }
-}
-
-/// Starts an ensemble that is marked as one of Menagerie's own. The fake kubelet can't run their
-/// start script.
-async fn start_target() -> TestEnsemble {
-    let options = EnsembleOptions {
-        zoo_cfg: "4lw.commands.whitelist=*\n",
-        jvm_flags: SUPER_USER_FLAG,
-        ..EnsembleOptions::default()
-    };
-    let target = TestEnsemble::with_options(&test_cluster(), 1, &options).await;
-    let secret = serde_json::from_value(
-        json!({"metadata": {"name": "zk-super"}, "stringData": {"password": "test"}}),
-    )
-    .unwrap();
-    Api::<Secret>::namespaced(target.client.clone(), &target.namespace)
-        .create(&PostParams::default(), &secret)
-        .await
-        .unwrap();
-    let annotations = json!({"menagerie.dev/bundle": "2", "menagerie.dev/formed": "yes"});
-    let marks = json!({
-        "metadata": {
-            "labels": {"app.kubernetes.io/managed-by": "menagerie"},
-            "annotations": annotations,
-        },
-    });
-    target
-        .stateful_sets()
-        .patch("zk", &PatchParams::default(), &Patch::Merge(marks))
-        .await
-        .unwrap();
-    target
 }

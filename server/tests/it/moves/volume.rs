@@ -1,5 +1,7 @@
 //! The steps of sequence counters must fit on the target's volumes.
 
+use kube::api::{Patch, PatchParams};
+
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
