@@ -30,6 +30,8 @@ pub enum Error {
     TooEarly(Zxid),
     #[error("the changed znodes or the distinct ACLs need more than {0} MiB of memory")]
     TooLarge(usize),
+    #[error("could not keep the changed znodes in a temporary file: {0}")]
+    TempFile(io::Error),
 }
 
 impl Error {

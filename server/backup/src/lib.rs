@@ -6,8 +6,9 @@
 //! as a snapshot for a server. A [`WriteTree`] counts the writes in segments, or in the [`LogSpan`]
 //! of a member. Portable backups share the [`Encryptor`].
 //!
-//! The crate does blocking I/O through the readers and writers that it is given. It knows neither
-//! Kubernetes nor where files are stored.
+//! The crate does blocking I/O through the readers and writers that it is given, and
+//! [`Point::walk_spilling`] uses a temporary file. It knows neither Kubernetes nor where files are
+//! stored.
 //!
 //! # Invariants
 //!
@@ -24,6 +25,7 @@ mod error;
 mod folder;
 mod idle;
 mod past;
+mod patches;
 mod point;
 mod read_ahead;
 mod replay;

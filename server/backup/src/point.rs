@@ -19,7 +19,7 @@ use crate::{
 /// The limit on the changes that are held in memory with their data, and on the ACLs of a snapshot.
 pub const MAX_CHANGES_MIB: usize = 256;
 /// The ACLs always get this much, which holds the checksums of over two million.
-const MIN_ACL_BYTES: usize = 64 << 20;
+pub const MIN_ACL_BYTES: usize = 64 << 20;
 
 /// Opens a stored file. It may be called several times.
 pub type Open<'a> = Box<dyn Fn() -> io::Result<Box<dyn Read + 'a>> + 'a>;
@@ -93,6 +93,8 @@ pub struct SnapshotFacts {
 impl Point<'_> {
     /// Visits the znodes that `keeps` selects, with parents first. An error at the end means that
     /// they can't be trusted.
+    ///
+    /// Fails if those that the logs have changed don't fit into memory.
     pub fn walk(
         &self,
         keeps: impl Fn(&str) -> bool + Sync,

@@ -85,6 +85,51 @@ fn summary_and_snapshot_are_the_same_in_little_memory() {
     }
 }
 
+/// Asserts that each budget gives the znodes of the walk in memory, in its order.
+fn assert_same_when_spilled(point: &Point<'_>, keeps: fn(&str) -> bool) {
+    let mut expected = Vec::new();
+    let push = |path: &str, znode: Znode| {
+        expected.push((path.to_owned(), znode));
+        Ok(())
+    };
+    point.walk(keeps, push).unwrap();
+    for max_bytes in [0, 3_000, usize::MAX] {
+        let mut actual = Vec::new();
+        let push = |path: &str, znode: Znode| {
+            actual.push((path.to_owned(), znode));
+            Ok(())
+        };
+        point.walk_within(max_bytes, keeps, push).unwrap();
+        assert_eq!(actual, expected, "{max_bytes} {:?}", point.until);
+    }
+}
+
+#[test]
+fn walk_of_any_snapshot_is_the_same_with_a_temporary_file() {
+    for name in ["3.9.4", WITHOUT_EPHEMERAL_LISTS] {
+        let (last, _) = history(name).pop().unwrap();
+        for snapshot in 0..4 {
+            let (file, _) = FakeVolume::recorded(name).back_up(snapshot, last.zxid.0);
+            let point = point(&[&file], Until::End);
+            assert_same_when_spilled(&point, |_| true);
+            assert_same_when_spilled(&point, |path| path.len() % 2 == 1);
+        }
+    }
+}
+
+#[test]
+fn walk_of_shipped_logs_is_the_same_with_a_temporary_file() {
+    for (snapshot, cut) in [(0, 0), (1, 0x70)] {
+        let mut volume = FakeVolume::recorded("3.9.4");
+        let (backup, copied) = volume.back_up(snapshot, cut);
+        let (segment, _) = volume.ship(&copied.last, HISTORY.len() as u64).unwrap();
+        for zxid in (cut + 1..=HISTORY.len() as u64).rev().step_by(13) {
+            let point = point(&[&backup, &segment], Until::Zxid(Zxid(zxid)));
+            assert_same_when_spilled(&point, |_| true);
+        }
+    }
+}
+
 /// Backs up a snapshot in which the root and one child for each ACL exist.
 fn backup_with_acls(acls: &[StoredAcl]) -> Vec<u8> {
     let stat = HISTORY[0].1.znodes()["/"].stat;

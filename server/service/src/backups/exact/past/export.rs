@@ -3,6 +3,7 @@
 use std::io;
 
 use futures::{StreamExt, TryStreamExt, stream};
+use menagerie_backup::{Error as FileError, Point};
 use menagerie_core::{
     context::RequestContext,
     error::{Error, Result},
@@ -63,7 +64,7 @@ impl BackupService {
                 subtree.contains_str(path) && path.split('/').nth(1) != Some("zookeeper")
             };
             let mut lines = ExportLines::default();
-            open(&runtime).walk(keeps, |path, znode| {
+            walk(&open(&runtime), keeps, |path, znode| {
                 match to_record(path, znode)?.and_then(|record| lines.push(record)) {
                     Some(line) => target.write_all(line.as_bytes()),
                     None => Ok(()),
@@ -139,7 +140,7 @@ impl BackupService {
                 Some(record) => sender.blocking_send(record).map_err(io::Error::other),
                 None => Ok(()),
             };
-            open(&runtime).walk(|path: &str| selection.contains(path), send).map(drop)
+            walk(&open(&runtime), |path: &str| selection.contains(path), send)
         });
         // The stream ends only once the read has, so that its failure can't look like the end.
         let records =
@@ -147,6 +148,21 @@ impl BackupService {
         let end = stream::once(async { read.await.map(|()| Vec::new()).map_err(read_error) });
         Ok(stream::select(records, end).boxed())
     }
+}
+
+/// Visits the selected znodes in bounded memory. If the temporary folder is missing or full, it
+/// starts again with the changed ones in memory, which may still recover the data.
+fn walk(
+    point: &Point<'_>,
+    keeps: impl Fn(&str) -> bool + Sync,
+    mut visit: impl FnMut(&str, Znode) -> io::Result<()> + Send,
+) -> Result<(), FileError> {
+    let result = point.walk_spilling(&keeps, &mut visit);
+    if let Err(FileError::TempFile(error)) = &result {
+        warn!(%error, "could not keep the changed znodes of a backup in a temporary file");
+        return point.walk(keeps, visit);
+    }
+    result
 }
 
 fn to_record(path: &str, znode: Znode) -> io::Result<Option<Record>> {
