@@ -5,7 +5,7 @@
 //! folder that isn't an export, each file is imported as a znode.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeMap,
     fs,
     io::{self, ErrorKind},
     path::{Path, PathBuf},
@@ -39,7 +39,7 @@ pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failu
     fs::create_dir_all(to)
         .and_then(|()| fs::write(to.join(INCOMPLETE), ""))
         .map_err(|error| write_error(to, error))?;
-    let mut stale = BTreeSet::new();
+    let mut stale = Stale::default();
     while let Some(znode) = export.next().await? {
         let path = znode.path.as_str();
         let names = path
@@ -50,21 +50,105 @@ pub(crate) async fn write(to: &Path, mut export: Export<'_>) -> Result<(), Failu
         let folder = names.fold(to.to_owned(), |folder, name| folder.join(escape(name)));
         // If the folder exists but wasn't listed, it belongs to another znode whose name the file
         // system treats as equal.
-        if !stale.remove(&folder) && folder != to && folder.exists() {
+        if folder != to && !stale.remove(&folder) && folder.exists() {
             let advice = "this file system can't distinguish its name from another in that folder. \
                 Remove the other, or export to a file";
             return Err(write_error(&folder, io::Error::other(advice)));
         }
-        stale.extend(
-            write_znode(&folder, &znode)
-                .and_then(|()| subfolders(&folder))
-                .map_err(|error| write_error(&folder, error))?,
-        );
+        let names = write_znode(&folder, &znode)
+            .and_then(|()| subfolders(&folder))
+            .map_err(|error| write_error(&folder, error))?;
+        stale.insert(folder, names);
     }
-    stale
-        .iter()
-        .try_for_each(|folder| remove(folder).map_err(|error| write_error(folder, error)))?;
+    for folder in stale.folders() {
+        remove(&folder).map_err(|error| write_error(&folder, error))?;
+    }
     fs::remove_file(to.join(INCOMPLETE)).map_err(|error| write_error(to, error))
+}
+
+/// Names in one buffer, because a folder can have millions.
+#[derive(Default)]
+struct Names {
+    /// Each name, then its file's name if that differs. Both end with a slash.
+    text: String,
+    starts: Vec<usize>,
+}
+
+impl Names {
+    fn push(&mut self, name: &str, file_name: &str) {
+        self.starts.push(self.text.len());
+        self.text.extend([name, "/", if file_name == name { "" } else { file_name }, "/"]);
+    }
+
+    fn sort(&mut self) {
+        let text = self.text.as_str();
+        self.starts.sort_unstable_by_key(|start| name_at(text, *start));
+    }
+
+    fn count(&self) -> usize {
+        self.starts.len()
+    }
+
+    fn name(&self, index: usize) -> &str {
+        name_at(&self.text, self.starts[index])
+    }
+
+    fn file_name(&self, index: usize) -> &str {
+        let name = self.name(index);
+        let file_name = name_at(&self.text, self.starts[index] + name.len() + 1);
+        if file_name.is_empty() { name } else { file_name }
+    }
+
+    /// Returns the index of a name, once they are sorted.
+    fn find(&self, name: &str) -> Option<usize> {
+        self.starts.binary_search_by(|start| name_at(&self.text, *start).cmp(name)).ok()
+    }
+}
+
+fn name_at(text: &str, start: usize) -> &str {
+    text[start..].split('/').next().unwrap_or_default()
+}
+
+/// The folders of an earlier export that this one hasn't written yet, by their parent.
+#[derive(Default)]
+struct Stale(BTreeMap<PathBuf, StaleChildren>);
+
+struct StaleChildren {
+    names: Names,
+    is_stale: Vec<bool>,
+    stale_count: usize,
+}
+
+impl Stale {
+    fn insert(&mut self, parent: PathBuf, names: Names) {
+        let stale_count = names.count();
+        if stale_count > 0 {
+            let is_stale = vec![true; stale_count];
+            self.0.insert(parent, StaleChildren { names, is_stale, stale_count });
+        }
+    }
+
+    /// Returns whether the folder was stale.
+    fn remove(&mut self, folder: &Path) -> bool {
+        let Some(parent) = folder.parent() else { return false };
+        let Some(children) = self.0.get_mut(parent) else { return false };
+        let index = folder.file_name().and_then(|name| children.names.find(name.to_str()?));
+        let Some(index) = index.filter(|index| children.is_stale[*index]) else { return false };
+        children.is_stale[index] = false;
+        children.stale_count -= 1;
+        if children.stale_count == 0 {
+            self.0.remove(parent);
+        }
+        true
+    }
+
+    fn folders(&self) -> impl Iterator<Item = PathBuf> {
+        self.0.iter().flat_map(|(parent, children)| {
+            (0..children.names.count())
+                .filter(move |index| children.is_stale[*index])
+                .map(move |index| parent.join(children.names.name(index)))
+        })
+    }
 }
 
 fn write_znode(folder: &Path, znode: &ZnodeRecord) -> io::Result<()> {
@@ -96,7 +180,8 @@ fn remove(folder: &Path) -> io::Result<()> {
     if !folder.join(ACL).exists() {
         return Ok(());
     }
-    subfolders(folder)?.iter().try_for_each(|child| remove(child))?;
+    let children = subfolders(folder)?;
+    (0..children.count()).try_for_each(|index| remove(&folder.join(children.name(index))))?;
     [DATA, ACL, NULL, SEQUENCE, VERSION].iter().try_for_each(|name| {
         ignore_error(ErrorKind::NotFound, fs::remove_file(folder.join(name)))
     })?;
@@ -109,9 +194,10 @@ pub fn read(
     from: PathBuf,
     on_skip: fn(String),
 ) -> impl Iterator<Item = Result<ZnodeRecord, Failure>> {
-    let mut pending = vec![(from, ZnodePath::root())];
+    let mut root = Some((from, ZnodePath::root()));
+    let mut parents = Vec::new();
     std::iter::from_fn(move || {
-        let (entry, path) = pending.pop()?;
+        let (entry, path) = root.take().or_else(|| next_child(&mut parents))?;
         let mut read = || {
             if is_incomplete(&entry, path == ZnodePath::root())? {
                 return Err(io::Error::other(format!(
@@ -123,17 +209,38 @@ pub fn read(
                 return Ok(new_record(&path, &read_data(&entry)?));
             }
             let children = list_znodes(&entry, on_skip)?;
-            if path == ZnodePath::root() && children.is_empty() && !is_exported(&entry) {
+            if path == ZnodePath::root() && children.count() == 0 && !is_exported(&entry) {
                 return Err(io::Error::other("the folder has no znodes"));
             }
-            pending
-                .extend(children.into_iter().rev().map(|(name, child)| (child, path.child(&name))));
+            if children.count() > 0 {
+                let folder = entry.clone();
+                parents.push(Parent { folder, path: path.clone(), children, next: 0 });
+            }
             read_folder(&entry, &path)
         };
         Some(read().map_err(|error: io::Error| {
             Failure::Usage(format!("could not read {}: {error}", entry.display()))
         }))
     })
+}
+
+/// A folder with children that haven't been read yet.
+struct Parent {
+    folder: PathBuf,
+    path: ZnodePath,
+    children: Names,
+    next: usize,
+}
+
+fn next_child(parents: &mut Vec<Parent>) -> Option<(PathBuf, ZnodePath)> {
+    let parent = parents.last_mut()?;
+    let entry = parent.folder.join(parent.children.file_name(parent.next));
+    let path = parent.path.child(parent.children.name(parent.next));
+    parent.next += 1;
+    if parent.next == parent.children.count() {
+        parents.pop();
+    }
+    Some((entry, path))
 }
 
 /// The folder to import may also be a part of an export, so for the root, those above it count too.
@@ -150,44 +257,49 @@ fn is_exported(folder: &Path) -> bool {
     folder.join(ACL).exists() || folder.join(DATA).exists()
 }
 
-/// Returns the entries that represent znodes, keyed by znode name.
-fn list_znodes(folder: &Path, on_skip: fn(String)) -> io::Result<BTreeMap<String, PathBuf>> {
-    let mut znodes = BTreeMap::new();
+/// Returns the entries that represent znodes, sorted by znode name.
+fn list_znodes(folder: &Path, on_skip: fn(String)) -> io::Result<Names> {
+    let mut znodes = Names::default();
     let is_exported = is_exported(folder);
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let location = entry.path();
-        let name = entry
+        let file_name = entry
             .file_name()
             .into_string()
             .map_err(|name| io::Error::other(format!("the name {name:?} isn't UTF-8")))?;
-        let name = match name.as_str() {
+        let name = match file_name.as_str() {
             DATA | ACL | NULL | SEQUENCE | VERSION => continue,
             hidden if hidden.starts_with('.') => Err("it is hidden"),
             _ if entry.file_type()?.is_dir() && !is_exported && !self::is_exported(&location) => {
-                Ok(name)
+                Ok(file_name.clone())
             }
-            _ if entry.file_type()?.is_dir() => Ok(name.replace("%2E", ".").replace("%25", "%")),
+            _ if entry.file_type()?.is_dir() => {
+                Ok(file_name.replace("%2E", ".").replace("%25", "%"))
+            }
             _ if is_exported => Err("in an exported folder, only folders are znodes"),
-            _ if location.is_file() => Ok(name),
+            _ if location.is_file() => Ok(file_name.clone()),
             _ => {
                 return Err(io::Error::other(format!(
-                    "{name} is neither a folder, a file, nor a link to a file"
+                    "{file_name} is neither a folder, a file, nor a link to a file"
                 )));
             }
         };
         match name {
             Err(reason) => on_skip(format!("{}: {reason}", location.display())),
-            Ok(name) if znodes.contains_key(&name) => {
-                return Err(io::Error::other(format!("two entries map to the znode {name}")));
-            }
             Ok(name) => {
                 ZnodePath::parse(&format!("/{name}")).map_err(|_| {
                     io::Error::other(format!("{name:?} can't be the name of a znode"))
                 })?;
-                znodes.insert(name, location);
+                znodes.push(&name, &file_name);
             }
         }
+    }
+    znodes.sort();
+    let repeated = (1..znodes.count()).find(|index| znodes.name(*index) == znodes.name(index - 1));
+    if let Some(index) = repeated {
+        let name = znodes.name(index);
+        return Err(io::Error::other(format!("two entries map to the znode {name}")));
     }
     Ok(znodes)
 }
@@ -233,15 +345,20 @@ fn read_data(file: &Path) -> io::Result<Vec<u8>> {
     fs::read(file)
 }
 
-/// Lists the subfolders that aren't hidden.
-fn subfolders(folder: &Path) -> io::Result<BTreeSet<PathBuf>> {
-    let mut children = BTreeSet::new();
+/// Lists the subfolders whose names an export could have written, sorted.
+fn subfolders(folder: &Path) -> io::Result<Names> {
+    let mut children = Names::default();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
-        if entry.file_type()?.is_dir() && !entry.file_name().as_encoded_bytes().starts_with(b".") {
-            children.insert(entry.path());
+        let file_name = entry.file_name();
+        if entry.file_type()?.is_dir()
+            && let Some(name) = file_name.to_str()
+            && !name.starts_with('.')
+        {
+            children.push(name, name);
         }
     }
+    children.sort();
     Ok(children)
 }
 
@@ -260,6 +377,28 @@ fn ignore_error<T: Default>(kind: ErrorKind, result: io::Result<T>) -> io::Resul
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn stale_keeps_only_the_folders_that_were_not_written() {
+        let folder = tempfile::tempdir().unwrap();
+        for name in ["b", "a-b", "a", ".git"] {
+            fs::create_dir(folder.path().join(name)).unwrap();
+        }
+        let mut stale = Stale::default();
+        stale.insert(folder.path().into(), subfolders(folder.path()).unwrap());
+        let removed = ["a", "a", "c", "b"].map(|name| stale.remove(&folder.path().join(name)));
+        assert_eq!(removed, [true, false, false, true]);
+        assert_eq!(stale.folders().collect::<Vec<_>>(), [folder.path().join("a-b")]);
+    }
+
+    #[test]
+    fn read_refuses_two_entries_for_one_znode() {
+        let folder = tempfile::tempdir().unwrap();
+        for name in ["", "a.b", "a%2Eb"] {
+            write_znode(&folder.path().join(name), &ZnodeRecord::default()).unwrap();
+        }
+        assert!(read(folder.path().into(), drop).next().unwrap().is_err());
+    }
 
     #[test]
     fn plain_folder_names_are_not_unescaped() {
