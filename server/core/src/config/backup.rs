@@ -31,7 +31,9 @@ pub struct BackupConfig {
     pub every_hours: u16,
     /// Number of backups retained per ensemble.
     pub keep: u16,
-    /// A backup that takes longer fails, and is tried again after an hour.
+    /// A backup that takes longer fails, and is tried again after an hour. It also limits the
+    /// upload of a backup, the shipping of logs, and the read of a backup for an export or for
+    /// Bring back.
     pub max_minutes: u16,
     /// Maximum compressed size. A larger backup fails, and is tried again after an hour.
     pub max_mib: u32,
