@@ -164,6 +164,12 @@ pub const fn length(length: usize) -> [u8; 4] {
     (length as u32).to_be_bytes()
 }
 
+/// Appends bytes after their length, or null.
+pub fn push_field(record: &mut Vec<u8>, field: Option<&[u8]>) {
+    record.extend(field.map_or(NULL.to_be_bytes(), |field| length(field.len())));
+    record.extend_from_slice(field.unwrap_or_default());
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::{prelude::*, test_runner::RngSeed};

@@ -6,8 +6,8 @@ use std::io::{BufRead, Read};
 use menagerie_model::Zxid;
 
 use crate::{
-    Error, ErrorKind, Lifetime, RetainedAcl, SessionId, Stat, StoredAcl, Znode, compression,
-    jute::Decoder, transaction::DIGEST_VERSION,
+    Error, ErrorKind, RetainedAcl, SessionId, Stat, StoredAcl, Znode, compression, jute::Decoder,
+    transaction::DIGEST_VERSION,
 };
 
 pub const MAGIC: [u8; 4] = *b"ZKSN";
@@ -109,17 +109,7 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
             .binary_search_by_key(&acl_id, |(id, _)| *id)
             .ok()
             .map(|index| self.acls[index].1.clone());
-        let stat = Stat {
-            czxid: decoder.zxid()?,
-            mzxid: decoder.zxid()?,
-            ctime_ms: decoder.i64()?,
-            mtime_ms: decoder.i64()?,
-            version: decoder.i32()?,
-            created_children: decoder.i32()?,
-            aversion: decoder.i32()?,
-            lifetime: Lifetime::from_owner(decoder.u64()?),
-            pzxid: decoder.zxid()?,
-        };
+        let stat = Stat::decode(decoder)?;
         // A server stamps this one with the version in its dynamic configuration file, which can
         // outlive its data.
         if path != "/zookeeper/config" {

@@ -7,7 +7,7 @@ use simd_adler32::Adler32;
 
 use crate::{
     SessionId, Stat, StoredAcl,
-    jute::{FORMAT_VERSION, NULL, length},
+    jute::{FORMAT_VERSION, length, push_field},
     snapshot::{END_MARK, MAGIC, OPEN_ACL_ID},
 };
 
@@ -86,34 +86,20 @@ impl<W: Write> SnapshotWriter<W> {
             )));
         }
         let stored_path = if path == "/" { "" } else { path };
-        self.push_field(Some(stored_path.as_bytes()));
-        self.push_field(data);
-        let record = &mut self.record;
-        record.extend(acl.0.to_be_bytes());
-        record.extend(stat.czxid.0.to_be_bytes());
-        record.extend(stat.mzxid.0.to_be_bytes());
-        record.extend(stat.ctime_ms.to_be_bytes());
-        record.extend(stat.mtime_ms.to_be_bytes());
-        record.extend(stat.version.to_be_bytes());
-        record.extend(stat.created_children.to_be_bytes());
-        record.extend(stat.aversion.to_be_bytes());
-        record.extend(stat.lifetime.to_owner().to_be_bytes());
-        record.extend(stat.pzxid.0.to_be_bytes());
+        push_field(&mut self.record, Some(stored_path.as_bytes()));
+        push_field(&mut self.record, data);
+        self.record.extend(acl.0.to_be_bytes());
+        stat.encode(&mut self.record);
         self.write_record()
     }
 
     /// Writes the end of the znodes and the checksum, and returns the target.
     pub fn finish(mut self) -> io::Result<W> {
-        self.push_field(Some(END_MARK.as_bytes()));
+        push_field(&mut self.record, Some(END_MARK.as_bytes()));
         self.write_record()?;
         self.record.extend(u64::from(self.checksum.finish()).to_be_bytes());
-        self.push_field(Some(END_MARK.as_bytes()));
+        push_field(&mut self.record, Some(END_MARK.as_bytes()));
         self.write_record().map(|()| self.target)
-    }
-
-    fn push_field(&mut self, field: Option<&[u8]>) {
-        self.record.extend(field.map_or(NULL.to_be_bytes(), |field| length(field.len())));
-        self.record.extend_from_slice(field.unwrap_or_default());
     }
 
     fn write_record(&mut self) -> io::Result<()> {

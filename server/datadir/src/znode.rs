@@ -1,8 +1,10 @@
 //! A znode as ZooKeeper stores it.
 
+use std::io::BufRead;
+
 use menagerie_model::Zxid;
 
-use crate::StoredAcl;
+use crate::{Error, StoredAcl, jute::Decoder};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SessionId(pub u64);
@@ -46,6 +48,32 @@ impl Stat {
             aversion: 0,
             lifetime,
         }
+    }
+
+    pub(crate) fn decode<R: BufRead>(decoder: &mut Decoder<R>) -> Result<Self, Error> {
+        Ok(Self {
+            czxid: decoder.zxid()?,
+            mzxid: decoder.zxid()?,
+            ctime_ms: decoder.i64()?,
+            mtime_ms: decoder.i64()?,
+            version: decoder.i32()?,
+            created_children: decoder.i32()?,
+            aversion: decoder.i32()?,
+            lifetime: Lifetime::from_owner(decoder.u64()?),
+            pzxid: decoder.zxid()?,
+        })
+    }
+
+    pub(crate) fn encode(&self, record: &mut Vec<u8>) {
+        record.extend(self.czxid.0.to_be_bytes());
+        record.extend(self.mzxid.0.to_be_bytes());
+        record.extend(self.ctime_ms.to_be_bytes());
+        record.extend(self.mtime_ms.to_be_bytes());
+        record.extend(self.version.to_be_bytes());
+        record.extend(self.created_children.to_be_bytes());
+        record.extend(self.aversion.to_be_bytes());
+        record.extend(self.lifetime.to_owner().to_be_bytes());
+        record.extend(self.pzxid.0.to_be_bytes());
     }
 }
 
