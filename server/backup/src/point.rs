@@ -1,6 +1,7 @@
 //! A backup and its segments, read up to one moment.
 
 use std::{
+    convert::Infallible,
     io::{self, Read},
     ops::ControlFlow,
 };
@@ -19,7 +20,7 @@ use crate::{
 /// The limit on the changes that are held in memory with their data, and on the ACLs of a snapshot.
 pub const MAX_CHANGES_MIB: usize = 256;
 /// The ACLs always get this much, which holds the checksums of over two million.
-pub const MIN_ACL_BYTES: usize = 64 << 20;
+const MIN_ACL_BYTES: usize = 64 << 20;
 
 /// Opens a stored file. It may be called several times.
 pub type Open<'a> = Box<dyn Fn() -> io::Result<Box<dyn Read + 'a>> + 'a>;
@@ -98,13 +99,24 @@ impl Point<'_> {
     pub fn walk(
         &self,
         keeps: impl Fn(&str) -> bool + Sync,
-        mut visit: impl FnMut(&str, Znode) -> io::Result<()> + Send,
+        visit: impl FnMut(&str, Znode) -> io::Result<()> + Send,
     ) -> Result<(), Error> {
         let mut overlay: Overlay<Option<Vec<u8>>> = Overlay::default();
         let reached = self.read_logs(|logged| logged.apply_within_limit(&mut overlay, &keeps))?;
+        self.walk_overlay(overlay, reached.zxid, keeps, visit)
+    }
+
+    /// Walks the snapshot through `overlay`, which has the logs up to `reached`.
+    pub(crate) fn walk_overlay(
+        &self,
+        overlay: Overlay<Option<Vec<u8>>>,
+        reached: Zxid,
+        keeps: impl Fn(&str) -> bool + Sync,
+        mut visit: impl FnMut(&str, Znode) -> io::Result<()> + Send,
+    ) -> Result<(), Error> {
         self.read_tree(
             overlay,
-            reached.zxid,
+            reached,
             &keeps,
             &mut visit,
             |_, _| {},
@@ -263,10 +275,18 @@ impl Logged {
         overlay: &mut Overlay<D, A>,
         keeps: impl Fn(&str) -> bool,
     ) {
+        let Ok(()) = self.try_apply(overlay, |_, path| Ok::<_, Infallible>(keeps(path)));
+    }
+
+    pub fn try_apply<D: Retained, A: RetainedAcl, E>(
+        self,
+        overlay: &mut Overlay<D, A>,
+        keeps: impl FnMut(&mut Overlay<D, A>, &str) -> Result<bool, E>,
+    ) -> Result<(), E> {
         if self.is_after_backup {
             overlay.pass_snapshot();
         }
-        overlay.apply(self.transaction, keeps);
+        overlay.try_apply(self.transaction, keeps)
     }
 
     pub fn apply_within_limit<D: Retained>(

@@ -4,7 +4,12 @@
 //! No patch depends on another, so a caller may keep only some paths, such as a subtree or as many
 //! as fit into memory.
 
-use std::collections::{BTreeMap, HashSet};
+mod encoding;
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    convert::Infallible,
+};
 
 use menagerie_model::Zxid;
 
@@ -90,11 +95,21 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
 
     /// Applies the next transaction to the paths that `keeps` selects.
     pub fn apply(&mut self, transaction: Transaction, keeps: impl Fn(&str) -> bool) {
+        let Ok(()) = self.try_apply(transaction, |_, path| Ok::<_, Infallible>(keeps(path)));
+    }
+
+    /// Works like [`Self::apply`]. It calls `keeps` right before each change of a path's patch, so
+    /// that `keeps` may drain the overlay and restore that patch.
+    pub fn try_apply<E>(
+        &mut self,
+        transaction: Transaction,
+        mut keeps: impl FnMut(&mut Self, &str) -> Result<bool, E>,
+    ) -> Result<(), E> {
         let Transaction { zxid, time_ms, changes, .. } = transaction;
         for change in changes {
             match change {
                 Change::Create { path, data, acl, lifetime, parent_created_children } => {
-                    if keeps(parent_of(&path)) {
+                    if keeps(self, parent_of(&path))? {
                         self.change(
                             parent_of(&path),
                             Changes {
@@ -103,7 +118,7 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
                             },
                         );
                     }
-                    if keeps(&path) {
+                    if keeps(self, &path)? {
                         let stat = Stat::created(zxid, time_ms, lifetime);
                         let znode =
                             Znode { data: D::new(&path, data), acl: Some(self.intern(acl)), stat };
@@ -111,23 +126,25 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
                         self.put(path, Patch::Created { znode, is_new });
                     }
                 }
-                Change::Delete { path } => self.delete(path, zxid, &keeps),
-                Change::CloseSession { ephemerals } => ephemerals
-                    .into_iter()
-                    .flatten()
-                    .for_each(|path| self.delete(path, zxid, &keeps)),
-                Change::SetData { path, data, version } if keeps(&path) => {
+                Change::Delete { path } => self.delete(path, zxid, &mut keeps)?,
+                Change::CloseSession { ephemerals } => {
+                    for path in ephemerals.into_iter().flatten() {
+                        self.delete(path, zxid, &mut keeps)?;
+                    }
+                }
+                Change::SetData { path, data, version } if keeps(self, &path)? => {
                     let data =
                         Some(DataWrite { data: D::new(&path, data), zxid, time_ms, version });
                     self.change(&path, Changes { data, ..Changes::NONE });
                 }
-                Change::SetAcl { path, acl, aversion } if keeps(&path) => {
+                Change::SetAcl { path, acl, aversion } if keeps(self, &path)? => {
                     let acl = Some((self.intern(acl), aversion));
                     self.change(&path, Changes { acl, ..Changes::NONE });
                 }
                 _ => {}
             }
         }
+        Ok(())
     }
 
     /// Forgets the paths that `keeps` doesn't select.
@@ -169,13 +186,21 @@ impl<D: Retained, A: RetainedAcl> Overlay<D, A> {
         })
     }
 
-    fn delete(&mut self, path: String, zxid: Zxid, keeps: impl Fn(&str) -> bool) {
-        if keeps(parent_of(&path)) {
+    fn delete<E>(
+        &mut self,
+        path: String,
+        zxid: Zxid,
+        keeps: &mut impl FnMut(&mut Self, &str) -> Result<bool, E>,
+    ) -> Result<(), E> {
+        if keeps(self, parent_of(&path))? {
             self.change(parent_of(&path), Changes { child_deleted: Some(zxid), ..Changes::NONE });
         }
-        if keeps(&path) && !matches!(self.take(&path), Some(Patch::Created { is_new: true, .. })) {
+        if keeps(self, &path)?
+            && !matches!(self.take(&path), Some(Patch::Created { is_new: true, .. }))
+        {
             self.put(path, Patch::Deleted);
         }
+        Ok(())
     }
 
     fn change(&mut self, path: &str, changes: Changes<D, A>) {

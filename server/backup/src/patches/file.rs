@@ -1,10 +1,10 @@
-//! A B-tree from paths to patches, in a temporary file.
+//! A B-tree from paths to encoded patches, in a temporary file.
 //!
 //! The file has no name, so it vanishes even after a crash. Its paths are plain. The patches are
 //! encrypted with a key that only exists in memory.
 
 use std::{
-    collections::BTreeMap,
+    collections::BTreeSet,
     fmt::Display,
     fs::File,
     io::{self, Read, Seek, SeekFrom, Write},
@@ -19,8 +19,6 @@ use ring::{
     aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey},
     rand::{SecureRandom, SystemRandom},
 };
-
-use super::Patch;
 
 const CACHE_BYTES: usize = 8 << 20;
 /// The file takes up to about twice this, and the temporary folder also holds backups.
@@ -55,77 +53,75 @@ impl PatchFile {
         Ok(Self { table, database, key, next_number: 0, stored_bytes: 0, taken: Vec::new() })
     }
 
-    /// Replaces the patches of these paths. An empty one removes its path.
-    pub(super) fn store(&mut self, patches: BTreeMap<String, Patch>) -> io::Result<()> {
+    /// Replaces the patches of these paths, and removes the `outdated` ones that get no new patch.
+    pub(super) fn store(
+        &mut self,
+        patches: impl IntoIterator<Item = (String, Vec<u8>)>,
+        mut outdated: BTreeSet<String>,
+    ) -> io::Result<()> {
         let transaction = self.database.begin_write().map_err(to_io)?;
         let mut table = transaction.open_table(PATCHES).map_err(to_io)?;
         for (path, patch) in patches {
-            let earlier = if patch.is_empty() {
-                table.remove(path.as_str()).map_err(to_io)?
-            } else {
-                let sealed = self.seal(&path, &patch)?;
-                self.stored_bytes += (path.len() + sealed.len()) as u64;
-                table.insert(path.as_str(), sealed.as_slice()).map_err(to_io)?
-            };
-            if let Some(earlier) = earlier {
+            outdated.remove(&path);
+            let sealed = self.seal(&path, patch)?;
+            self.stored_bytes += (path.len() + sealed.len()) as u64;
+            if let Some(earlier) = table.insert(path.as_str(), sealed.as_slice()).map_err(to_io)? {
+                self.stored_bytes -= (path.len() + earlier.value().len()) as u64;
+            }
+            if self.stored_bytes > MAX_STORED_BYTES {
+                return Err(io::Error::other(format!("they exceed {MAX_STORED_BYTES} bytes")));
+            }
+        }
+        for path in outdated {
+            if let Some(earlier) = table.remove(path.as_str()).map_err(to_io)? {
                 self.stored_bytes -= (path.len() + earlier.value().len()) as u64;
             }
         }
         drop(table);
-        if self.stored_bytes > MAX_STORED_BYTES {
-            return Err(io::Error::other(format!("they exceed {MAX_STORED_BYTES} bytes")));
-        }
         transaction.commit().map_err(to_io)?;
         self.table = open_table(&self.database)?;
         Ok(())
     }
 
-    /// Returns an empty patch if the path has none.
-    pub(super) fn get(&self, path: &str) -> io::Result<Patch> {
-        let Some(sealed) = self.table.get(path).map_err(to_io)? else {
-            return Ok(Patch::default());
-        };
-        self.unseal(path, sealed.value())
+    pub(super) fn get(&self, path: &str) -> io::Result<Option<Vec<u8>>> {
+        Ok(self.find(path)?.map(|(_, patch)| patch))
     }
 
     /// Works like [`Self::get`], and hides the patch from [`Self::visit_rest`]. It doesn't write,
     /// so a full disk can't end a walk that has begun.
-    pub(super) fn take(&mut self, path: &str) -> io::Result<Patch> {
-        let patch = self.get(path)?;
-        if let Some(number) = patch.number {
-            self.taken.resize(self.next_number.div_ceil(64) as usize, 0);
-            self.taken[(number / 64) as usize] |= 1 << (number % 64);
-        }
-        Ok(patch)
+    pub(super) fn take(&mut self, path: &str) -> io::Result<Option<Vec<u8>>> {
+        let Some((number, patch)) = self.find(path)? else { return Ok(None) };
+        self.taken.resize(self.next_number.div_ceil(64) as usize, 0);
+        self.taken[(number / 64) as usize] |= 1 << (number % 64);
+        Ok(Some(patch))
     }
 
+    /// Visits the patches that weren't taken, by path and so with parents first.
     pub(super) fn visit_rest(
         &self,
-        mut visit: impl FnMut(&str, Patch) -> io::Result<()>,
+        mut visit: impl FnMut(&str, &[u8]) -> io::Result<()>,
     ) -> io::Result<()> {
         for entry in self.table.iter().map_err(to_io)? {
             let (path, sealed) = entry.map_err(to_io)?;
-            let patch = self.unseal(path.value(), sealed.value())?;
-            if patch.number.is_some_and(|number| self.is_taken(number)) {
-                continue;
+            let (number, patch) = self.unseal(path.value(), sealed.value())?;
+            if !self.is_taken(number) {
+                visit(path.value(), &patch)?;
             }
-            visit(path.value(), patch)?;
         }
         Ok(())
+    }
+
+    fn find(&self, path: &str) -> io::Result<Option<(u64, Vec<u8>)>> {
+        let Some(sealed) = self.table.get(path).map_err(to_io)? else { return Ok(None) };
+        self.unseal(path, sealed.value()).map(Some)
     }
 
     fn is_taken(&self, number: u64) -> bool {
         self.taken.get((number / 64) as usize).is_some_and(|bits| (bits >> (number % 64)) & 1 == 1)
     }
 
-    /// Encrypts the patch as JSON and, unless its data is null, a line feed and the data. The
-    /// number follows in plain.
-    fn seal(&mut self, path: &str, patch: &Patch) -> io::Result<Vec<u8>> {
-        let mut bytes = serde_json::to_vec(patch)?;
-        if let Some(data) = &patch.data {
-            bytes.push(b'\n');
-            bytes.extend_from_slice(data);
-        }
+    /// Encrypts a patch. Its number follows in plain.
+    fn seal(&mut self, path: &str, mut bytes: Vec<u8>) -> io::Result<Vec<u8>> {
         let number = self.next_number.to_be_bytes();
         self.next_number += 1;
         self.key
@@ -135,17 +131,17 @@ impl PatchFile {
         Ok(bytes)
     }
 
-    fn unseal(&self, path: &str, sealed: &[u8]) -> io::Result<Patch> {
+    /// Returns the number and the patch.
+    fn unseal(&self, path: &str, sealed: &[u8]) -> io::Result<(u64, Vec<u8>)> {
         let (encrypted, number) = sealed.split_last_chunk::<8>().ok_or_else(damaged)?;
         let mut bytes = encrypted.to_vec();
-        let plain = self
+        let length = self
             .key
             .open_in_place(nonce(*number), Aad::from(path.as_bytes()), &mut bytes)
-            .map_err(|_| damaged())?;
-        let mut parts = plain.splitn(2, |byte| *byte == b'\n');
-        let patch: Patch = serde_json::from_slice(parts.next().ok_or_else(damaged)?)?;
-        let data = parts.next().map(<[u8]>::to_vec);
-        Ok(Patch { data, number: Some(u64::from_be_bytes(*number)), ..patch })
+            .map_err(|_| damaged())?
+            .len();
+        bytes.truncate(length);
+        Ok((u64::from_be_bytes(*number), bytes))
     }
 }
 
@@ -164,7 +160,7 @@ fn damaged() -> io::Error {
     io::Error::other("the temporary file is damaged")
 }
 
-fn to_io(error: impl Display) -> io::Error {
+pub(super) fn to_io(error: impl Display) -> io::Error {
     io::Error::other(error.to_string())
 }
 
@@ -209,14 +205,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stored_data_is_encrypted_and_keeps_null_apart_from_empty() {
+    fn stored_patch_is_encrypted() {
         let mut file = PatchFile::new().unwrap();
-        for data in [None, Some(Vec::new()), Some(b"\nthe password\n".to_vec())] {
-            let patch = Patch { data: data.clone(), acl: Some((0, 0)), ..Patch::default() };
-            file.store(BTreeMap::from([("/a".to_owned(), patch)])).unwrap();
-            assert_eq!(file.get("/a").unwrap().data, data);
-            let sealed = file.table.get("/a").unwrap().unwrap();
-            assert!(!String::from_utf8_lossy(sealed.value()).contains("password"));
-        }
+        let patch = b"the password".to_vec();
+        file.store([("/a".to_owned(), patch.clone())], BTreeSet::new()).unwrap();
+        assert_eq!(file.get("/a").unwrap(), Some(patch));
+        let sealed = file.table.get("/a").unwrap().unwrap();
+        assert!(!String::from_utf8_lossy(sealed.value()).contains("password"));
+    }
+
+    #[test]
+    fn outdated_patch_is_replaced_or_removed() {
+        let mut file = PatchFile::new().unwrap();
+        let paths = ["/a", "/b"].map(str::to_owned);
+        file.store(paths.clone().map(|path| (path, vec![1])), BTreeSet::new()).unwrap();
+        file.store([("/a".to_owned(), vec![2])], BTreeSet::from(paths)).unwrap();
+        assert_eq!(file.get("/a").unwrap(), Some(vec![2]));
+        assert_eq!(file.get("/b").unwrap(), None);
     }
 }
