@@ -1,6 +1,6 @@
 //! Imports the records of an upload or of a request.
 
-use std::collections::HashSet;
+use std::collections::BTreeSet;
 
 use async_trait::async_trait;
 use menagerie_core::{
@@ -46,8 +46,8 @@ pub struct RecordReader<'a> {
     name: &'a EnsembleName,
     records: &'a Records,
     choices: &'a ImportChoices,
-    /// The selected znodes with their ancestors.
-    needed: Option<HashSet<ZnodePath>>,
+    /// The paths that the user has selected, unless all records are wanted.
+    selected: Option<BTreeSet<&'a str>>,
     first: Option<ZnodePath>,
     next_part: u32,
     parts: u32,
@@ -72,15 +72,15 @@ impl<'a> RecordReader<'a> {
                 (upload.parts, upload.znodes)
             }
         };
-        let needed =
-            choices.only.as_ref().map(|only| only.iter().flat_map(ZnodePath::ancestry).collect());
+        let selected =
+            choices.only.as_ref().map(|only| only.iter().map(ZnodePath::as_str).collect());
         Ok(Self {
             service,
             cx,
             name,
             records,
             choices,
-            needed,
+            selected,
             first: None,
             next_part: 0,
             parts,
@@ -104,9 +104,12 @@ impl<'a> RecordReader<'a> {
                 record.path = record.path.rebase(first, to).ok_or_else(|| outside(&record.path))?;
             }
         }
-        if let Some((needed, only)) = self.needed.as_ref().zip(self.choices.only.as_ref()) {
-            records.retain(|record| needed.contains(&record.path));
-            records.iter_mut().for_each(|record| record.keeps_data |= !only.contains(&record.path));
+        if let Some(selected) = &self.selected {
+            records.retain_mut(|record| {
+                let is_selected = selected.contains(record.path.as_str());
+                record.keeps_data |= !is_selected;
+                is_selected || has_descendant(&record.path, selected)
+            });
         }
         if let Some(record) =
             records.iter().find(|record| is_forbidden(ZnodeAction::Write, &record.path))
@@ -156,6 +159,11 @@ impl Source for Import<'_> {
         }
         self.planner.next(&reading.session, &mut reading.totals).await.map(Some)
     }
+}
+
+fn has_descendant(parent: &ZnodePath, paths: &BTreeSet<&str>) -> bool {
+    let prefix = format!("{}/", parent.as_str().trim_end_matches('/'));
+    paths.range(prefix.as_str()..).next().is_some_and(|path| path.starts_with(&prefix))
 }
 
 fn outside(path: &ZnodePath) -> Error {
