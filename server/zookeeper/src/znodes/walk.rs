@@ -122,35 +122,49 @@ impl Walk {
         root: &ZnodePath,
         last: &ZnodePath,
     ) -> Result<Self, ReadError> {
-        let mut ancestry = last.ancestry();
-        ancestry.retain(|path| root.contains(path));
-        let stats = session.stats_in_bulk(&ancestry).await?;
-        let child_counts: Vec<usize> = stats
-            .into_iter()
-            .map(|stat| stat.ok().map_or(0, |stat| stat.num_children.unsigned_abs() as usize))
-            .collect();
         let mut frontier = Frontier::default();
         let mut denied_ancestor = None;
-        let mut listed = vec::IntoIter::<Reply>::default();
-        for (level, path) in ancestry.iter().enumerate() {
-            if listed.len() == 0 {
-                let end = level + count_listed_together(&child_counts[level..]);
-                listed = list_together(session, &ancestry[level..end]).await?.into_iter();
+        if !root.contains(last) {
+            return Ok(Self::from_frontier(frontier));
+        }
+        // The child that the walk has visited at each level. It has visited none of `last`.
+        let below_root = last.as_str()[root.as_str().len()..].split('/');
+        let visited: Vec<&str> = below_root.filter(|name| !name.is_empty()).chain([""]).collect();
+        let mut next = root.clone();
+        // The paths of all ancestors at once would grow with the square of the depth.
+        'levels: for visited in visited.chunks(MAX_BATCH_SIZE) {
+            let mut ancestors = Vec::new();
+            for name in visited {
+                ancestors.push(next.clone());
+                if !name.is_empty() {
+                    next = next.child(name);
+                }
             }
-            let visited = ancestry.get(level + 1).map_or("", ZnodePath::name);
-            let reply = match listed.next() {
-                Some(reply @ Reply::Complete(_)) => keep_names_after(reply, visited),
-                _ => session.read_names(path, NameRange::after(visited)).await?,
-            };
-            match reply {
-                Reply::Complete(ReadOutcome::Children(names)) => {
-                    frontier.push_front(path.clone(), names);
-                    frontier.drop_distant_names();
+            let stats = session.stats_in_bulk(&ancestors).await?;
+            let child_counts: Vec<usize> = stats
+                .into_iter()
+                .map(|stat| stat.ok().map_or(0, |stat| stat.num_children.unsigned_abs() as usize))
+                .collect();
+            let mut listed = vec::IntoIter::<Reply>::default();
+            for (level, path) in ancestors.iter().enumerate() {
+                if listed.len() == 0 {
+                    let end = level + count_listed_together(&child_counts[level..]);
+                    listed = list_together(session, &ancestors[level..end]).await?.into_iter();
                 }
-                Reply::Complete(ReadOutcome::Denied) => {
-                    denied_ancestor.get_or_insert_with(|| path.clone());
+                let reply = match listed.next() {
+                    Some(reply @ Reply::Complete(_)) => keep_names_after(reply, visited[level]),
+                    _ => session.read_names(path, NameRange::after(visited[level])).await?,
+                };
+                match reply {
+                    Reply::Complete(ReadOutcome::Children(names)) => {
+                        frontier.push_front(path.clone(), names);
+                        frontier.drop_distant_names();
+                    }
+                    Reply::Complete(ReadOutcome::Denied) => {
+                        denied_ancestor.get_or_insert_with(|| path.clone());
+                    }
+                    _ => break 'levels,
                 }
-                _ => break,
             }
         }
         Ok(Self { denied_ancestor, ..Self::from_frontier(frontier) })
