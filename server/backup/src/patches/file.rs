@@ -8,7 +8,10 @@ use std::{
     fmt::Display,
     fs::File,
     io::{self, Read, Seek, SeekFrom, Write},
-    sync::{Mutex, MutexGuard, PoisonError},
+    sync::{
+        Mutex, MutexGuard, PoisonError,
+        atomic::{AtomicU64, Ordering},
+    },
 };
 
 use redb::{
@@ -21,9 +24,38 @@ use ring::{
 };
 
 const CACHE_BYTES: usize = 8 << 20;
-/// The file takes up to about twice this, and the temporary folder also holds backups.
+/// The limit for all files of the process. They take up to about twice this, and the temporary
+/// folder also holds backups.
 const MAX_STORED_BYTES: u64 = 4_000_000_000;
 const PATCHES: TableDefinition<&str, &[u8]> = TableDefinition::new("patches");
+
+static STORED_BYTES: AtomicU64 = AtomicU64::new(0);
+
+/// One file's part of [`STORED_BYTES`].
+#[derive(Default)]
+struct Share(u64);
+
+impl Share {
+    fn grow(&mut self, bytes: usize) -> io::Result<()> {
+        let bytes = bytes as u64;
+        self.0 += bytes;
+        if STORED_BYTES.fetch_add(bytes, Ordering::Relaxed) + bytes > MAX_STORED_BYTES {
+            return Err(io::Error::other(format!("they exceed {MAX_STORED_BYTES} bytes")));
+        }
+        Ok(())
+    }
+
+    fn shrink(&mut self, bytes: usize) {
+        self.0 -= bytes as u64;
+        STORED_BYTES.fetch_sub(bytes as u64, Ordering::Relaxed);
+    }
+}
+
+impl Drop for Share {
+    fn drop(&mut self) {
+        STORED_BYTES.fetch_sub(self.0, Ordering::Relaxed);
+    }
+}
 
 pub(super) struct PatchFile {
     /// The last commit. It must be dropped before the database.
@@ -32,7 +64,7 @@ pub(super) struct PatchFile {
     key: LessSafeKey,
     /// Each stored patch gets a new number, which is also its nonce.
     next_number: u64,
-    stored_bytes: u64,
+    share: Share,
     /// One bit for each number.
     taken: Vec<u64>,
 }
@@ -50,7 +82,14 @@ impl PatchFile {
         drop(transaction.open_table(PATCHES).map_err(to_io)?);
         transaction.commit().map_err(to_io)?;
         let table = open_table(&database)?;
-        Ok(Self { table, database, key, next_number: 0, stored_bytes: 0, taken: Vec::new() })
+        Ok(Self {
+            table,
+            database,
+            key,
+            next_number: 0,
+            share: Share::default(),
+            taken: Vec::new(),
+        })
     }
 
     /// Replaces the patches of these paths, and removes the `outdated` ones that get no new patch.
@@ -64,17 +103,14 @@ impl PatchFile {
         for (path, patch) in patches {
             outdated.remove(&path);
             let sealed = self.seal(&path, patch)?;
-            self.stored_bytes += (path.len() + sealed.len()) as u64;
+            self.share.grow(path.len() + sealed.len())?;
             if let Some(earlier) = table.insert(path.as_str(), sealed.as_slice()).map_err(to_io)? {
-                self.stored_bytes -= (path.len() + earlier.value().len()) as u64;
-            }
-            if self.stored_bytes > MAX_STORED_BYTES {
-                return Err(io::Error::other(format!("they exceed {MAX_STORED_BYTES} bytes")));
+                self.share.shrink(path.len() + earlier.value().len());
             }
         }
         for path in outdated {
             if let Some(earlier) = table.remove(path.as_str()).map_err(to_io)? {
-                self.stored_bytes -= (path.len() + earlier.value().len()) as u64;
+                self.share.shrink(path.len() + earlier.value().len());
             }
         }
         drop(table);
