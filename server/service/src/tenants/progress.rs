@@ -61,7 +61,7 @@ impl TenantService {
         walks: Walks,
         total: Option<u64>,
     ) -> Result<()> {
-        let mut saved: u64 = 0;
+        let (earlier, mut saved) = (tree.visited(), 0_u64);
         loop {
             sleep(REPORT_INTERVAL).await;
             if walks == Walks::FreezeAndSave
@@ -69,7 +69,7 @@ impl TenantService {
             {
                 saved = saved.max(znodes);
             }
-            let done = (tree.visited() + saved) / walks.count();
+            let done = (tree.visited() - earlier + saved) / walks.count();
             // Clients that keep writing cause further walks, whose number is unknown.
             work.report(done, total.filter(|total| *total >= done));
         }
