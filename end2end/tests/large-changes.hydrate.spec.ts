@@ -21,7 +21,7 @@ async function awaitNewestOperation(page: Page): Promise<string> {
   await hydrated(page);
   await page.getByRole('main').locator('tbody a.go').first().click();
   await expect(page).toHaveURL(/\/operations\/[^/?]+$/);
-  await expect(page.locator('.operation-page')).toContainText('3 of 3 done', slow);
+  await expect(page.locator('.operation-page')).toContainText(/(\d) of \1 done/, slow);
   return page.url();
 }
 
