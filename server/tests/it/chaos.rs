@@ -141,14 +141,7 @@ impl Chaos {
 
         let number = self.rig.last_change(ROOT).await;
         assert_ne!(number, last_change, "the change isn't listed");
-        let undo = Request::change("undo", json!({ "number": number }));
-        let has_succeeded = self.run(&undo, Some(second)).await;
-        self.tree = Tree::read(&self.rig.connect_string()).await;
-        // An undo that was aborted after its last write has left nothing to repeat.
-        if !has_succeeded && self.tree.find_difference(&earlier, &earlier).is_some() {
-            self.repeat(&undo).await;
-            self.tree = Tree::read(&self.rig.connect_string()).await;
-        }
+        self.complete(&Request::change("undo", json!({ "number": number })), second).await;
         assert_eq!(self.tree.find_difference(&earlier, &earlier), None, "after the undo");
     }
 
@@ -200,17 +193,17 @@ impl Chaos {
     async fn restore(&mut self, interruption: Interruption) {
         tree::wipe(&self.rig.connect_string()).await;
         let body = json!({ "at": self.backup_at, "into": NAME, "reason": "chaos" });
-        let restore = Request::restore(body);
-        if !self.run(&restore, Some(interruption)).await {
-            self.repeat(&restore).await;
-        }
-        self.tree = Tree::read(&self.rig.connect_string()).await;
+        self.complete(&Request::restore(body), interruption).await;
         let difference = self.tree.find_difference(&self.backed_up, &Tree::default());
         assert_eq!(difference, None, "after the restore");
     }
 
-    async fn repeat(&mut self, request: &Request) {
-        assert!(self.run(request, None).await, "it has failed without a fault");
+    /// Runs an undo or a restore, repeats it if it has stopped early, and reads the tree.
+    async fn complete(&mut self, request: &Request, interruption: Interruption) {
+        if !self.run(request, Some(interruption)).await {
+            assert!(self.run(request, None).await, "it has failed without a fault");
+        }
+        self.tree = Tree::read(&self.rig.connect_string()).await;
     }
 
     /// Returns whether the request has succeeded.
