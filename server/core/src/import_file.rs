@@ -5,6 +5,7 @@
 //! parents must precede their children. No format is held in memory as a whole.
 
 mod document;
+mod index;
 mod json;
 mod text;
 mod tree;
@@ -15,8 +16,8 @@ use std::{io::Read, iter};
 use menagerie_model::znodes::change::{ImportFileError, MAX_DATA_BYTES, ZnodeInputError};
 use serde_json::Value;
 
-pub use self::json::Marks;
 use self::text::{Line, Lines};
+pub use self::{index::PathIndex, json::Marks};
 
 type Result<T, E = ZnodeInputError> = std::result::Result<T, E>;
 

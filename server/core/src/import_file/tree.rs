@@ -5,30 +5,27 @@
 //! Both stay in memory while they are small. On disk they have no name, so they vanish with the
 //! import, even after a crash.
 
-use std::{
-    error::Error,
-    io::{self, BufWriter, Read, Seek, SeekFrom, Write},
-};
+use std::io::{self, BufWriter, Read, Seek, SeekFrom, Write};
 
 use menagerie_model::znodes::{
     PathError, ZnodePath,
     change::{ImportFileError, ZnodeInputError},
 };
-use parking_lot::Mutex;
 use redb::{
-    BackendError, Database, OwnedRange, ReadOnlyTable, ReadableDatabase, ReadableTable,
-    StorageBackend, Table, TableDefinition,
+    Database, OwnedRange, ReadOnlyTable, ReadableDatabase, ReadableTable, Table, TableDefinition,
 };
 use serde_json::{Value, json};
 use tempfile::SpooledTempFile;
 
-use super::{ImportFile, Limits, Result, json, shorten, too_large, until_error};
+use super::{
+    ImportFile, Limits, Result,
+    index::{MAX_TEMP_BYTES, create_database, spill_error},
+    json, shorten, too_large, until_error,
+};
 
 const MAX_LISTED_SKIPPED: usize = 10;
 /// The B-tree holds several paths in memory. By default, ZooKeeper refuses longer ones anyway.
 const MAX_PATH_BYTES: u64 = 1 << 20;
-/// The temporary folder also holds backups.
-const MAX_SORTED_BYTES: u64 = 4_000_000_000;
 const INDEX: TableDefinition<&str, Place> = TableDefinition::new("places");
 
 /// The start and the end of a znode in [`Records`]. A parent that is only implied has none.
@@ -40,17 +37,14 @@ pub fn sort(
     fill: impl FnOnce(&mut Tree) -> Result<()>,
 ) -> Result<ImportFile<'static>> {
     let file_memory = limits.sort_memory / 4;
-    let database = Database::builder()
-        .set_cache_size(limits.sort_memory / 2)
-        .create_with_backend(IndexFile(Mutex::new(SpooledTempFile::new(file_memory))))
-        .map_err(spill_error)?;
+    let database = create_database(3 * file_memory)?;
     let mut records = Records { file: BufWriter::new(SpooledTempFile::new(file_memory)), end: 0 };
     let transaction = database.begin_write().map_err(spill_error)?;
     fill(&mut Tree {
         index: transaction.open_table(INDEX).map_err(spill_error)?,
         records: &mut records,
         implied_bytes: 0,
-        max_bytes: limits.total.min(MAX_SORTED_BYTES),
+        max_bytes: limits.total.min(MAX_TEMP_BYTES),
     })?;
     transaction.commit().map_err(spill_error)?;
 
@@ -105,8 +99,8 @@ impl Tree<'_> {
             return Err(ZnodeInputError::TooLong { bytes, max: MAX_PATH_BYTES });
         }
         let place = self.records.append(znode).map_err(spill_error)?;
-        if place.1 > MAX_SORTED_BYTES {
-            return Err(too_large(MAX_SORTED_BYTES));
+        if place.1 > MAX_TEMP_BYTES {
+            return Err(too_large(MAX_TEMP_BYTES));
         }
         let earlier = self.index.insert(path.as_str(), Some(place)).map_err(spill_error)?;
         if let Some((start, end)) = earlier.and_then(|earlier| earlier.value())
@@ -209,38 +203,4 @@ impl Write for Records {
     fn flush(&mut self) -> io::Result<()> {
         self.file.flush()
     }
-}
-
-#[derive(Debug)]
-struct IndexFile(Mutex<SpooledTempFile>);
-
-impl StorageBackend for IndexFile {
-    fn len(&self) -> Result<u64, BackendError> {
-        Ok(self.0.lock().seek(SeekFrom::End(0))?)
-    }
-
-    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
-        let mut file = self.0.lock();
-        file.seek(SeekFrom::Start(offset))?;
-        Ok(file.read_exact(out)?)
-    }
-
-    fn set_len(&self, len: u64) -> Result<(), BackendError> {
-        Ok(self.0.lock().set_len(len)?)
-    }
-
-    fn sync_data(&self) -> Result<(), BackendError> {
-        // Nothing has to survive a crash.
-        Ok(())
-    }
-
-    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
-        let mut file = self.0.lock();
-        file.seek(SeekFrom::Start(offset))?;
-        Ok(file.write_all(data)?)
-    }
-}
-
-fn spill_error(error: impl Error) -> ZnodeInputError {
-    ZnodeInputError::File(ImportFileError::TempFile { cause: shorten(&error.to_string()) })
 }

@@ -15,6 +15,7 @@
 //!   only in Postgres, encrypted.
 
 mod change;
+mod known;
 mod plan;
 mod reader;
 pub(super) mod restore;

@@ -615,3 +615,28 @@ async fn large_file_is_imported_by_rest_and_by_page() {
     wait_until("both imports end", 60, async || fixture.count(succeeded).await == 2).await;
     assert_eq!(fixture.summarize("/by-page").await, before);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn file_in_any_order_gives_a_missing_parent_the_nearest_acl() {
+    let fixture = Fixture::new("any-order").await;
+    let line = |subpath: &str| json!({ "path": fixture.path(subpath) });
+    let mut guarded = line("/guarded");
+    guarded["acl"] = json!(["ip:127.0.0.0/8:cdrwa"]);
+    // These long paths take more memory than the planner has.
+    let between = (0..3_500).map(|number| line(&format!("/long/{number:02000}")));
+    let lines = [line("/long"), guarded].into_iter().chain(between);
+    let file: Vec<String> =
+        lines.chain([line("/guarded/omitted/leaf")]).map(|line| line.to_string()).collect();
+    let url = format!("{}/znode/uploads", fixture.ensemble_url);
+    let request = fixture.editor.request("POST", &url).body(file.join("\n"));
+    let request = request.header("content-type", "application/octet-stream");
+    let (status, upload) = status_and_json(request.send().await.unwrap()).await;
+    assert_eq!(status, 201, "{upload}");
+
+    let import = json!({ "upload": upload["id"] });
+    let (_, preview) = fixture.request("import?dryRun=true", import.clone()).await;
+    assert_eq!(preview["created"], 3_504, "{preview}");
+    fixture.apply("import", import).await;
+    let schemes = "result = [a.id.scheme for a in zk.get_acls(root + '/guarded/omitted')[0]]";
+    assert_eq!(fixture.kazoo(&[schemes]).await, json!(["ip"]));
+}

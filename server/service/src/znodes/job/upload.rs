@@ -22,6 +22,7 @@ use menagerie_model::{
     znodes::{
         ZnodePath,
         change::{ImportFileError, ZnodeInputError},
+        cmp_walk_order,
     },
 };
 use menagerie_store::{PartKind, Spool};
@@ -64,6 +65,9 @@ pub struct Upload {
     pub(in crate::znodes) top: ZnodePath,
     pub(in crate::znodes) origin: Origin,
     pub(super) parts: u32,
+    /// Whether each path follows the one before in the order of an export.
+    #[serde(default)]
+    pub(super) is_in_walk_order: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -169,6 +173,7 @@ impl ZnodeService {
         let mut parts = PartWriter::new(target, PartKind::Records);
         let mut upload: Option<Upload> = None;
         let mut total_bytes = 0;
+        let mut last_path = String::new();
         while let Some(batch) = records.try_next().await? {
             for record in batch {
                 let path = &record.path;
@@ -180,8 +185,11 @@ impl ZnodeService {
                     top: path.clone(),
                     origin,
                     parts: 0,
+                    is_in_walk_order: true,
                 });
                 upload.znodes += 1;
+                upload.is_in_walk_order &= cmp_walk_order(&last_path, path.as_str()).is_lt();
+                path.as_str().clone_into(&mut last_path);
                 if !upload.top.contains(path) {
                     upload.top = common_ancestor(upload.top.clone(), path);
                 }
@@ -268,7 +276,7 @@ fn parse_file(
     Ok(file.skipped)
 }
 
-fn invalid_file(error: ZnodeInputError) -> Error {
+pub(super) fn invalid_file(error: ZnodeInputError) -> Error {
     invalid((Field::Data, FieldError::Znode(error)))
 }
 

@@ -10,7 +10,6 @@ use std::{
 use menagerie_core::error::Error;
 use menagerie_model::{
     error::AppError,
-    requests::direct_change::common_ancestor,
     znodes::{
         Acl, PathError, Stat, ZnodePath,
         change::{MAX_COUNTER_STEPS, ZnodeBlocker, ZnodeMode},
@@ -24,6 +23,7 @@ use menagerie_zookeeper::{
 
 use super::{
     change::{BATCH_BYTES, BATCH_ZNODES, Batch, Change, Condition, checksum},
+    known::{Known, KnownZnodes},
     source::Read,
     totals::Totals,
 };
@@ -34,10 +34,6 @@ use crate::znodes::{
     is_client_znode, versions,
 };
 
-/// The memory for the znodes that are known to exist, or to be created. One that is forgotten costs
-/// a read, and at worst a write that the writer leaves out.
-const MAX_KNOWN_BYTES: usize = 6 << 20;
-const BYTES_PER_KNOWN: usize = 100;
 /// The existing znodes that are read at once.
 const READ_AHEAD: usize = 256;
 
@@ -47,64 +43,6 @@ pub enum Existing {
     Refuse,
     Keep,
     Replace,
-}
-
-enum Known {
-    Exists,
-    /// `checksum` is that of its data, or `None` for a parent that no record has named.
-    Planned {
-        acl: Arc<[Acl]>,
-        checksum: Option<u32>,
-    },
-}
-
-/// The znodes that were met lately, and their ancestors.
-struct KnownZnodes {
-    recent: HashMap<ZnodePath, Known>,
-    recent_bytes: usize,
-    /// The first of the recent znodes.
-    anchor: ZnodePath,
-    /// The ancestors of `anchor`, by the length of their paths. The paths themselves would grow
-    /// with the square of the depth.
-    ancestors: HashMap<usize, Known>,
-}
-
-impl KnownZnodes {
-    fn new() -> Self {
-        Self {
-            recent: HashMap::new(),
-            recent_bytes: 0,
-            anchor: ZnodePath::root(),
-            ancestors: HashMap::new(),
-        }
-    }
-
-    fn get(&self, path: &ZnodePath) -> Option<&Known> {
-        match self.recent.get(path) {
-            None if path.contains(&self.anchor) => self.ancestors.get(&path.as_str().len()),
-            known => known,
-        }
-    }
-
-    fn insert(&mut self, path: &ZnodePath, known: Known) {
-        if self.recent_bytes > MAX_KNOWN_BYTES {
-            self.keep_ancestors_of(path);
-        }
-        self.recent_bytes += BYTES_PER_KNOWN + path.as_str().len();
-        self.recent.insert(path.clone(), known);
-    }
-
-    /// Forgets all other znodes. In the order of an export, none of them gets another child.
-    fn keep_ancestors_of(&mut self, path: &ZnodePath) {
-        let shared = common_ancestor(mem::replace(&mut self.anchor, path.clone()), path);
-        self.ancestors.retain(|length, _| *length <= shared.as_str().len());
-        for (ancestor, known) in self.recent.drain() {
-            if ancestor.contains(path) {
-                self.ancestors.insert(ancestor.as_str().len(), known);
-            }
-        }
-        self.recent_bytes = 0;
-    }
 }
 
 /// A znode as a record meets it.
@@ -130,9 +68,6 @@ struct TableVersions {
 
 pub struct WritePlanner {
     existing: Existing,
-    /// Whether each record but the first follows one of its parent. A parent that is forgotten is
-    /// then not taken for a missing one.
-    pub has_all_parents: bool,
     /// Records that wait, the next one last.
     queue: Vec<Record>,
     /// The znodes of the next of them.
@@ -147,10 +82,10 @@ pub struct WritePlanner {
 }
 
 impl WritePlanner {
+    /// Takes records in the order of a walk.
     pub fn new(existing: Existing) -> Self {
         Self {
             existing,
-            has_all_parents: false,
             queue: Vec::new(),
             read: HashMap::new(),
             known: KnownZnodes::new(),
@@ -158,6 +93,11 @@ impl WritePlanner {
             high_counters: HashMap::new(),
             written_tables: HashMap::new(),
         }
+    }
+
+    /// Takes records in any order that has parents before their children.
+    pub fn for_any_order(existing: Existing) -> Self {
+        Self { known: KnownZnodes::for_any_order(), ..Self::new(existing) }
     }
 
     pub const fn needs_records(&self) -> bool {
@@ -197,9 +137,7 @@ impl WritePlanner {
         let mut bytes = 0;
         while batch.changes.len() < BATCH_ZNODES && bytes < BATCH_BYTES {
             let Some(path) = self.queue.last().map(|record| &record.path) else { break };
-            let is_new = self.is_planned(path)
-                || path.parent().is_some_and(|parent| self.is_planned(&parent));
-            if !is_new && !self.read.contains_key(path) {
+            if !self.read.contains_key(path) && !self.is_new(path)? {
                 self.read = self.read_ahead(session).await?;
             }
             let Some(record) = self.queue.pop() else { break };
@@ -223,8 +161,14 @@ impl WritePlanner {
         Ok(batch)
     }
 
-    fn is_planned(&self, path: &ZnodePath) -> bool {
-        matches!(self.known.get(path), Some(Known::Planned { .. }))
+    /// Returns whether the job creates the znode or its parent, so that there is nothing to read.
+    fn is_new(&self, path: &ZnodePath) -> Read<bool> {
+        for znode in path.parent().iter().chain([path]) {
+            if let Some(Known::Planned { .. }) = self.known.get(znode)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Reads the znodes of the next records.
@@ -278,10 +222,10 @@ impl WritePlanner {
         batch: &mut Batch,
         totals: &mut Totals,
     ) -> Read<()> {
-        if let Some(Known::Planned { checksum: planned, .. }) = self.known.get(&record.path) {
+        if let Some(Known::Planned { checksum: planned, .. }) = self.known.get(&record.path)? {
             match planned {
                 _ if record.keeps_data => totals.same += 1,
-                Some(planned) if *planned == checksum(record.data.as_deref()) => totals.same += 1,
+                Some(planned) if planned == checksum(record.data.as_deref()) => totals.same += 1,
                 Some(_) => totals.add_conflict(record.path),
                 // Its child came first, and the record's ACL would be lost.
                 None => {
@@ -302,7 +246,7 @@ impl WritePlanner {
                 *missing_steps
             }
         };
-        self.known.insert(&record.path, Known::Exists);
+        self.known.insert(&record.path, Known::Exists).await?;
         let Counterpart::Different { stat, data, .. } = counterpart else {
             totals.same += 1;
             self.raise_counter(&record, missing_steps, batch, totals);
@@ -345,22 +289,20 @@ impl WritePlanner {
         if let Some(steps) = path.parent().and_then(|parent| self.high_counters.get_mut(&parent)) {
             *steps = steps.saturating_sub(1);
         }
-        if !self.has_all_parents || totals.read == 1 {
-            self.create_parents(session, &path, batch).await?;
-        }
+        self.create_parents(session, &path, batch).await?;
         totals.add_first(&path);
         totals.add_difference(&path, data.as_ref().map_or(0, Vec::len), None);
         self.note_counter(&path, sequence, totals);
         self.note_table(&path, 0, final_version);
         if *self.last_acl != *acl {
-            self.known.recent_bytes += acl_bytes(&acl);
+            self.known.add_bytes(acl_bytes(&acl));
             self.last_acl = acl.as_slice().into();
         }
         let planned = Known::Planned {
             acl: self.last_acl.clone(),
             checksum: Some(checksum(data.as_deref())),
         };
-        self.known.insert(&path, planned);
+        self.known.insert(&path, planned).await?;
         let sequence = (sequence > 0).then_some(sequence);
         let write = Write::Create {
             path,
@@ -384,14 +326,14 @@ impl WritePlanner {
         batch: &mut Batch,
     ) -> Read<()> {
         let Some(parent) = path.parent() else { return Ok(()) };
-        if self.known.get(&parent).is_some() {
+        if self.known.get(&parent)?.is_some() {
             return Ok(());
         }
         let mut missing = Vec::new();
         let mut ancestor = parent;
         let acl: Arc<[Acl]> = loop {
-            if let Some(Known::Planned { acl, .. }) = self.known.get(&ancestor) {
-                break acl.clone();
+            if let Some(Known::Planned { acl, .. }) = self.known.get(&ancestor)? {
+                break acl;
             }
             match session.acl(&ancestor).await {
                 Err(ReadError::NoNode) if let Some(above) = ancestor.parent() => {
@@ -402,7 +344,7 @@ impl WritePlanner {
                 }
                 // Creating a child takes no right to read its parent.
                 Ok(_) | Err(ReadError::NoAuth) if missing.is_empty() => {
-                    self.known.insert(&ancestor, Known::Exists);
+                    self.known.insert(&ancestor, Known::Exists).await?;
                     return Ok(());
                 }
                 Err(ReadError::NoAuth) => return Err(ZnodeAccessError::Denied(ancestor)),
@@ -410,7 +352,7 @@ impl WritePlanner {
             }
         };
         for parent in missing.into_iter().rev() {
-            self.known.insert(&parent, Known::Planned { acl: acl.clone(), checksum: None });
+            self.known.insert(&parent, Known::Planned { acl: acl.clone(), checksum: None }).await?;
             let write = Write::create(parent, Some(Vec::new()), acl.to_vec());
             batch.changes.push(Change::create(write, Some(Condition::MissingParent)));
         }
@@ -509,23 +451,4 @@ fn too_many_missing_parents(path: &ZnodePath) -> Error {
         AppError::BadPath { path, error: PathError::TooLongForItsDepth },
         "could not plan the missing parents of a znode",
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn known_znodes_keep_only_ancestors_when_full() {
-        let path = |text: &str| ZnodePath::parse(text).unwrap();
-        let mut known = KnownZnodes::new();
-        for text in ["/a", "/a/b", "/a/b/c", "/a/d", "/a/d/e"] {
-            known.recent_bytes = MAX_KNOWN_BYTES + 1;
-            known.insert(&path(text), Known::Exists);
-        }
-        let is_known = ["/a", "/a/d", "/a/d/e", "/a/b", "/a/b/c", "/x"]
-            .map(|text| known.get(&path(text)).is_some());
-        assert_eq!(is_known, [true, true, true, false, false, false]);
-        assert_eq!((known.recent.len(), known.ancestors.len()), (1, 2));
-    }
 }

@@ -159,13 +159,11 @@ impl<'a> Writer<'a> {
                 return Err(ReadError::NoResponse(Some(error.cause)).into());
             }
             // A client may have been faster, or a request of an earlier attempt has arrived late.
-            let unsent = self.pending(start, end);
+            let unsent = self.pending(start, end).len();
             if let Some(conflict) = self.inspect(start, end).await? {
                 return Ok(Some(conflict));
             }
-            if self.pending(start, end).len() >= unsent.len()
-                && !self.leave_repeated(&unsent, &error)
-            {
+            if self.pending(start, end).len() >= unsent {
                 return Ok(Some(map_refusal(self.session, &writes, error).await));
             }
         }
@@ -173,19 +171,6 @@ impl<'a> Writer<'a> {
 
     fn pending(&self, start: usize, end: usize) -> Vec<usize> {
         (start..end).filter(|index| self.fates[*index] == Fate::Pending).collect()
-    }
-
-    /// Leaves out the second of two writes that create the same znode, which no look can find.
-    /// Returns whether there was one.
-    fn leave_repeated(&mut self, pending: &[usize], error: &WriteError) -> bool {
-        let is_refused = |index: &&usize| {
-            let PlannedWrite { write, condition } = &self.writes[**index];
-            *write.path() == error.path
-                && matches!(condition, Some(Condition::IfMissing | Condition::MissingParent))
-        };
-        let Some(&repeated) = pending.iter().filter(is_refused).nth(1) else { return false };
-        self.fates[repeated] = Fate::Unneeded;
-        true
     }
 
     fn copy_writes(&self, indexes: &[usize]) -> Vec<Write> {

@@ -25,7 +25,7 @@ use crate::znodes::{
     change::{blocked, is_forbidden},
     invalid,
     job::{
-        ImportChoices, Origin, Records, Upload,
+        ImportChoices, Records, Upload,
         change::Batch,
         spool::Underway,
         upload::expired,
@@ -53,7 +53,7 @@ pub struct RecordReader<'a> {
     parts: u32,
     /// The next part, which is decoded while the one before is compared.
     upcoming: Option<Underway<Vec<Record>>>,
-    origin: Origin,
+    is_in_walk_order: bool,
     pub count: u64,
 }
 
@@ -65,12 +65,12 @@ impl<'a> RecordReader<'a> {
         records: &'a Records,
         choices: &'a ImportChoices,
     ) -> Result<Self> {
-        let (parts, count, origin) = match records {
-            Records::InMemory(records) => (1, records.len() as u64, Origin::File),
+        let (parts, count, is_in_walk_order) = match records {
+            Records::InMemory(records) => (1, records.len() as u64, false),
             Records::Uploaded(id) => {
                 let upload =
                     Upload::from_spool(service.store.find_spool(*id).await?.ok_or_else(expired)?)?;
-                (upload.parts, upload.znodes, upload.origin)
+                (upload.parts, upload.znodes, upload.is_in_walk_order)
             }
         };
         let selected =
@@ -86,7 +86,7 @@ impl<'a> RecordReader<'a> {
             next_part: 0,
             parts,
             upcoming: None,
-            origin,
+            is_in_walk_order,
             count,
         })
     }
@@ -145,9 +145,11 @@ impl<'a> RecordReader<'a> {
 impl<'a> Import<'a> {
     pub fn new(records: RecordReader<'a>) -> Self {
         let existing = if records.choices.replace { Existing::Replace } else { Existing::Keep };
-        let mut planner = WritePlanner::new(existing);
-        // A backup lacks no parent. In an exact one, a child may come long after its parent.
-        planner.has_all_parents = records.origin == Origin::Backup;
+        let planner = if records.is_in_walk_order {
+            WritePlanner::new(existing)
+        } else {
+            WritePlanner::for_any_order(existing)
+        };
         Self { records, planner }
     }
 }
