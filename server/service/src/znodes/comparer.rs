@@ -1,6 +1,8 @@
 //! Tells how a znode differs from the one that is wanted. It reads and writes nothing: each caller
 //! finds the two znodes, and decides what follows from a difference.
 
+use std::collections::HashSet;
+
 use menagerie_model::znodes::{Acl, Stat};
 
 /// What a znode should be. The default accepts any znode.
@@ -8,7 +10,7 @@ use menagerie_model::znodes::{Acl, Stat};
 pub struct Wanted<'a> {
     pub data: Data<'a>,
     pub version: Version,
-    /// `None` accepts any ACL. The order of the entries counts.
+    /// `None` accepts any ACL.
     pub acl: Option<&'a [Acl]>,
     /// The lowest number that the next sequential child may get.
     pub sequence: u32,
@@ -84,9 +86,21 @@ pub fn compare(wanted: &Wanted<'_>, present: &Present<'_>) -> Mismatch {
             Version::AtLeast(version) => present.version < version,
             Version::Exactly(version) => present.version != version,
         },
-        has_other_acl: wanted.acl.is_some() && present.acl != wanted.acl,
+        has_other_acl: wanted
+            .acl
+            .is_some_and(|wanted| present.acl.is_none_or(|acl| !is_same_acl(acl, wanted))),
         missing_steps: wanted.sequence.saturating_sub(present.sequence),
     }
+}
+
+/// The order of the entries counts. Repeated ones don't, because ZooKeeper drops them from a write.
+pub fn is_same_acl(a: &[Acl], b: &[Acl]) -> bool {
+    a == b || without_repeats(a).eq(without_repeats(b))
+}
+
+fn without_repeats(acl: &[Acl]) -> impl Iterator<Item = &Acl> {
+    let mut seen = HashSet::new();
+    acl.iter().filter(move |entry| seen.insert(*entry))
 }
 
 #[cfg(test)]
@@ -147,6 +161,7 @@ mod tests {
         let rows = [
             (None, Some(both), false),
             (Some(both), Some(both), false),
+            (Some(&entries[..]), Some(both), false),
             (Some(both), Some(reversed), true),
             (Some(both), Some(first), true),
             (Some(both), None, true),

@@ -15,6 +15,7 @@
 //!   only in Postgres, encrypted.
 
 mod change;
+mod interim_acl;
 mod known;
 mod plan;
 mod reader;

@@ -312,19 +312,40 @@ async fn undo_is_kept_while_a_client_has_recreated_a_znode_otherwise() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn undo_goes_on_once_a_parent_allows_children() {
+async fn undo_brings_back_a_parent_that_allows_no_children() {
     let fixture = Fixture::new("no-children").await;
-    let before = fixture.fill().await;
     let close = "acl = make_acl('world', 'anyone', read=True, write=True, delete=True, admin=True)
-zk.set_acls(root + '/t', [acl])";
-    fixture.kazoo(&[close]).await;
-    let deletion = fixture.apply("delete", fixture.deletion()).await;
-    let (_, problem) = fixture.undo(&deletion).await;
-    assert!(problem.to_string().contains("create children"), "{problem}");
+zk.set_acls(top, [acl])";
+    let small = "zk.create(top + '/b', makepath=True); zk.delete(zk.create(top + '/consumed'))";
+    let before = fixture.kazoo(&["top = root + '/small'", small, close, SUMMARIZE]).await;
+    let deletion = json!({ "path": fixture.path("/small"), "below": 2 });
+    let (status, problem) = fixture.undo(&fixture.apply("delete", deletion).await).await;
+    assert_eq!(status, 200, "{problem}");
+    assert_eq!(fixture.summarize("/small").await, before);
 
-    fixture.kazoo(&["zk.create(root + '/t', b'top')"]).await;
+    let before = fixture.kazoo(&["top = root + '/t'", FILL, close, SUMMARIZE]).await;
+    let deletion = fixture.apply("delete", fixture.deletion()).await;
+    fixture.abort_undo(&deletion, Moment::BeforeSecondPart).await;
     let (status, problem) = fixture.undo(&deletion).await;
     assert_eq!(status, 200, "{problem}");
+    assert_eq!(fixture.summarize("/t").await, before);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn undo_of_an_unrecorded_delete_refuses_a_recreated_znode() {
+    let fixture = Fixture::new("unrecorded").await;
+    let before = fixture.fill().await;
+    let operation = fixture.start_stalled("delete", fixture.deletion(), Moment::LastPartSent).await;
+    fixture.control(&operation, "abort", "aborted").await;
+    fixture.end_stall().await;
+    let deletion = &fixture.changes("/t").await[0];
+
+    fixture.kazoo(&["zk.create(root + '/t', b'of a client')"]).await;
+    let (status, problem) = fixture.undo(deletion).await;
+    assert!(status == 409 && problem.to_string().contains("/t was changed again"), "{problem}");
+
+    fixture.kazoo(&["zk.delete(root + '/t')"]).await;
+    assert_eq!(fixture.undo(deletion).await.0, 200);
     assert_eq!(fixture.summarize("/t").await, before);
 }
 

@@ -10,6 +10,8 @@ use menagerie_model::{
 use menagerie_zookeeper::znodes::{Counter, Write};
 use serde::{Deserialize, Serialize};
 
+use crate::znodes::acl_bytes;
+
 /// The number of znodes and of bytes after which a source ends a batch.
 pub const BATCH_ZNODES: usize = 1_000;
 pub const BATCH_BYTES: usize = 1 << 20;
@@ -22,6 +24,8 @@ pub struct Batch {
     pub counters: Vec<Counter>,
     /// Versions that znodes of this or an earlier batch must reach.
     pub versions: Vec<(ZnodePath, i32)>,
+    /// The final ACLs of znodes that have an interim one.
+    pub final_acls: Vec<(ZnodePath, Vec<Acl>)>,
     /// Whether the changes delete from a child that a clean-up can't treat as a whole.
     pub is_large_branch: bool,
 }
@@ -64,6 +68,9 @@ pub struct Reversal {
     /// Of the data that the change has written.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checksum: Option<u32>,
+    /// Of the znode that the change has deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub czxid: Option<Zxid>,
 }
 
 /// A reversal as it is stored, with the position of its write in the job.
@@ -80,6 +87,16 @@ pub struct UndoEntry {
 pub enum Finishing {
     Counter { parent: ZnodePath, next: u32 },
     Version { path: ZnodePath, version: i32 },
+    Acl { path: ZnodePath, acl: Vec<Acl> },
+}
+
+impl Finishing {
+    pub fn bytes(&self) -> usize {
+        match self {
+            Self::Counter { parent: path, .. } | Self::Version { path, .. } => path.as_str().len(),
+            Self::Acl { path, acl } => path.as_str().len() + acl_bytes(acl),
+        }
+    }
 }
 
 impl Change {
@@ -90,7 +107,7 @@ impl Change {
     /// `write` is a [`Write::Create`].
     pub fn create(write: Write, condition: Option<Condition>) -> Self {
         let delete = Write::Delete { path: write.path().clone(), version: 0, czxid: None };
-        let undo = Reversal { write: delete, checksum: Some(checksum(write.data())) };
+        let undo = Reversal { write: delete, checksum: Some(checksum(write.data())), czxid: None };
         Self { planned: PlannedWrite { write, condition }, undo: Some(undo) }
     }
 
@@ -110,7 +127,7 @@ impl Change {
             czxid,
             final_version: None,
         };
-        let undo = Reversal { write: back, checksum: Some(checksum(data.as_deref())) };
+        let undo = Reversal { write: back, checksum: Some(checksum(data.as_deref())), czxid: None };
         let write = Write::Set { path, data, version, czxid, final_version };
         Self { planned: PlannedWrite { write, condition: None }, undo: Some(undo) }
     }
@@ -132,6 +149,7 @@ impl Change {
                 czxid,
             },
             checksum: None,
+            czxid: None,
         });
         Self {
             planned: PlannedWrite {
@@ -147,7 +165,11 @@ impl Change {
         let write = Write::Delete { path, version: stat.version, czxid: Some(stat.czxid) };
         Self {
             planned: PlannedWrite { write, condition: Some(Condition::unchanged(stat)) },
-            undo: recreation.map(|write| Reversal { write, checksum: None }),
+            undo: recreation.map(|write| Reversal {
+                write,
+                checksum: None,
+                czxid: Some(stat.czxid),
+            }),
         }
     }
 }
@@ -167,11 +189,12 @@ mod tests {
         let stored = r#"[
             {"index": 0, "write": {"delete": {"path": "/a", "version": 0}}, "checksum": 3904355907},
             {"index": 7, "write": {"create": {"path": "/b", "data": "YQ==", "acl": [],
-                "mode": "persistent", "ttl_s": null, "sequence": 40, "final_version": 3}}}
+                "mode": "persistent", "ttl_s": null, "sequence": 40, "final_version": 3}},
+                "czxid": 4294967298}
         ]"#;
         let [created, deleted]: [UndoEntry; 2] = serde_json::from_str(stored).unwrap();
         assert_eq!(created.reversal.checksum, Some(checksum(Some(b"a"))));
-        assert_eq!(deleted.index, 7);
+        assert_eq!((deleted.index, deleted.reversal.czxid), (7, Some(Zxid(0x1_0000_0002))));
         assert_eq!(deleted.reversal.write.data(), Some(&b"a"[..]));
         assert_eq!(deleted.reversal.write.final_version(), Some(3));
     }

@@ -27,6 +27,7 @@ use uuid::Uuid;
 use super::{
     Job, Selection, Totals,
     change::{Batch, Change, Condition, Finishing, PlannedWrite, UndoEntry},
+    interim_acl,
     reader::Reader,
     spool::{PartWriter, Target, lease_lost, pack, unreadable},
     writer::{Fate, Writer},
@@ -266,9 +267,10 @@ impl<'a> Run<'a> {
         finishing.extend(
             batch.versions.into_iter().map(|(path, version)| Finishing::Version { path, version }),
         );
+        finishing
+            .extend(batch.final_acls.into_iter().map(|(path, acl)| Finishing::Acl { path, acl }));
         for item in finishing {
-            let (Finishing::Counter { parent: path, .. } | Finishing::Version { path, .. }) = &item;
-            let bytes = path.as_str().len();
+            let bytes = item.bytes();
             lists.finishing.push(item, bytes);
         }
         lists.finishing.flush_if_full().await
@@ -400,8 +402,8 @@ impl<'a> Run<'a> {
         carried
     }
 
-    /// Advances the counters and raises the versions. Goes on after a version that stays behind,
-    /// and then fails with it.
+    /// Advances the counters, raises the versions and sets the final ACLs. Goes on after a version
+    /// that stays behind, and then fails with it.
     async fn carry_over(&mut self) -> Result<()> {
         let mut behind = None;
         while self.progress.finished_parts < self.progress.finishing_parts {
@@ -410,10 +412,11 @@ impl<'a> Run<'a> {
                 .read_part(self.target.spool, PartKind::Finishing, self.progress.finished_parts)
                 .await?;
             self.check_requester()?;
-            let mut counters = Vec::new();
+            let (mut counters, mut acls) = (Vec::new(), Vec::new());
             for item in part {
                 match item {
                     Finishing::Counter { parent, next } => counters.push(Counter { parent, next }),
+                    Finishing::Acl { path, acl } => acls.push((path, acl)),
                     Finishing::Version { path, version } => {
                         self.pass().await?;
                         let raised = counters::raise_version(self.session, &path, version).await;
@@ -422,6 +425,11 @@ impl<'a> Run<'a> {
                 }
             }
             self.advance_counters(counters).await?;
+            for (path, acl) in acls {
+                self.pass().await?;
+                let ended = interim_acl::end(self.session, path, acl).await;
+                ended.map_err(|error| self.to_error(error))?;
+            }
             self.progress.finished_parts += 1;
             if behind.is_none() {
                 self.save().await?;

@@ -30,7 +30,7 @@ use serde_json::json;
 use tokio::time::Instant;
 use uuid::Uuid;
 
-use super::{Consent, Job, SURVEY_TIMEOUT, Selection, Totals, reader::Reader};
+use super::{Consent, Job, SURVEY_TIMEOUT, Selection, Totals, interim_acl, reader::Reader};
 use crate::{
     admission::{
         direct::Handling,
@@ -142,6 +142,13 @@ impl ZnodeService {
         while let Some(batch) = reader.next().await? {
             if checks_parents {
                 reader.check_parents(&batch).await?;
+            }
+            // Only an operation and its undo can set an ACL after their other writes.
+            let mut reversals = batch.changes.iter().filter_map(|change| change.undo.as_ref());
+            if !batch.final_acls.is_empty()
+                || reversals.any(|undo| interim_acl::is_needed(session, &undo.write))
+            {
+                return Ok(None);
             }
             for change in batch.changes {
                 bytes += change.planned.write.bytes();

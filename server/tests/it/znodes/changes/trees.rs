@@ -486,7 +486,8 @@ async fn comparison_of_deep_tree_terminates() {
 #[tokio::test(flavor = "multi_thread")]
 async fn tree_with_large_acls_is_copied_and_exported() {
     let fixture = Fixture::new("large-acls").await;
-    // Few long entries: ZooKeeper compares each with every other, and serves nobody meanwhile.
+    // The ACL is large because its entries are long. Many entries would stall the shared ensemble,
+    // because ZooKeeper compares each with every other.
     let fill = [
         "from kazoo.security import make_digest_acl",
         "acl = [make_digest_acl(f'{n:02}' * 1_000, 'secret', read=True) for n in range(30)]",

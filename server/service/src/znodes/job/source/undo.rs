@@ -6,7 +6,7 @@
 use std::{
     collections::{HashMap, HashSet},
     hash::{BuildHasher, RandomState},
-    mem::discriminant,
+    mem::{self, discriminant},
 };
 
 use async_trait::async_trait;
@@ -29,8 +29,10 @@ use super::{
 };
 use crate::znodes::{
     MAX_CONCURRENT_READS, ZnodeAccessError, ZnodeService,
+    comparer::is_same_acl,
     job::{
         change::{BATCH_BYTES, BATCH_ZNODES, Batch, Change, Reversal, UndoEntry, checksum},
+        interim_acl,
         run::Progress,
     },
     join_limited,
@@ -119,7 +121,13 @@ impl<'a> Undo<'a> {
         Ok(self.entries.drain(first..).rev().collect())
     }
 
-    fn create(&mut self, write: Write, batch: &mut Batch) {
+    fn create(&mut self, session: &Session, mut write: Write, batch: &mut Batch) {
+        if interim_acl::is_needed(session, &write)
+            && let Write::Create { path, acl, .. } = &mut write
+        {
+            let interim = interim_acl::widen(acl);
+            batch.final_acls.push((path.clone(), mem::replace(acl, interim)));
+        }
         if replicas_beside(write.path()).is_some() {
             self.created_tables.insert(write.path().clone());
         }
@@ -194,27 +202,23 @@ impl Source for Undo<'_> {
             match (&entry.reversal.write, found) {
                 (Write::Delete { .. }, None) => {}
                 (Write::Delete { .. }, Some(found)) => self.delete(&entry, found, &mut batch)?,
-                (Write::Create { .. }, None) => self.create(entry.reversal.write, &mut batch),
-                // The job has deleted a persistent one, whatever its progress says.
-                (Write::Create { path, .. }, Some(found)) if found.znode.stat.is_ephemeral() => {
-                    return Err(superseded(path));
+                (Write::Create { .. }, None) => {
+                    self.create(&reading.session, entry.reversal.write, &mut batch)
                 }
+                // The job didn't get to delete it.
+                (Write::Create { .. }, Some(found))
+                    if !is_certain && entry.reversal.czxid == Some(found.znode.stat.czxid) => {}
                 (write @ Write::Create { path, acl, sequence, final_version, .. }, Some(found)) => {
-                    if found.checksum == checksum(write.data()) {
-                        if is_certain {
-                            recreated.push((path.clone(), acl.clone()));
-                        }
-                        // An interrupted undo may have left it without its counter and version.
-                        let next = sequence.filter(|next| *next > found.znode.stat.next_sequence());
-                        batch
-                            .counters
-                            .extend(next.map(|next| Counter { parent: path.clone(), next }));
-                        let version =
-                            final_version.filter(|version| *version > found.znode.stat.version);
-                        batch.versions.extend(version.map(|version| (path.clone(), version)));
-                    } else if is_certain {
+                    let stat = &found.znode.stat;
+                    if stat.is_ephemeral() || found.checksum != checksum(write.data()) {
                         return Err(superseded(path));
                     }
+                    recreated.push((path.clone(), acl.clone()));
+                    // An interrupted undo may have left it without its counter and version.
+                    let next = sequence.filter(|next| *next > stat.next_sequence());
+                    batch.counters.extend(next.map(|next| Counter { parent: path.clone(), next }));
+                    let version = final_version.filter(|version| *version > stat.version);
+                    batch.versions.extend(version.map(|version| (path.clone(), version)));
                 }
                 (Write::Set { path, data, version, czxid, .. }, Some(found))
                     if *czxid == Some(found.znode.stat.czxid) =>
@@ -246,8 +250,12 @@ impl Source for Undo<'_> {
             }
         }
         self.entries.extend(pairs.rev().map(|(entry, _)| entry));
-        let checks = recreated.iter().map(|(path, acl)| require_acl(&reading.session, path, acl));
-        join_limited(checks.collect()).await?;
+        let checks =
+            recreated.iter().map(|(path, acl)| has_interim_acl(&reading.session, path, acl));
+        let are_interim = join_limited(checks.collect()).await?;
+        for (znode, is_interim) in recreated.into_iter().zip(are_interim) {
+            batch.final_acls.extend(is_interim.then_some(znode));
+        }
         let requests = acls.iter().map(|(path, ..)| read_acl(&reading.session, path)).collect();
         let present = join_limited(requests).await?;
         for ((path, stat, acl, version), present) in acls.into_iter().zip(present) {
@@ -293,20 +301,15 @@ async fn read_found(session: &Session, entries: &[UndoEntry]) -> Read<Vec<Option
     denied.map_or(Ok(found), |path| Err(ZnodeAccessError::Denied(path)))
 }
 
-/// Fails unless a znode that is back has the ACL that it was deleted with.
-///
-/// The permission to create may differ, because its children can't come back without it. So may
-/// repeated entries, which ZooKeeper drops.
-async fn require_acl(session: &Session, path: &ZnodePath, acl: &[Acl]) -> Read<()> {
+/// Fails unless a znode that is back has the ACL that it was deleted with, or the interim one of an
+/// interrupted undo.
+async fn has_interim_acl(session: &Session, path: &ZnodePath, acl: &[Acl]) -> Read<bool> {
     match read_acl(session, path).await? {
-        Some(present) if without_create(&present) == without_create(acl) => Ok(()),
+        Some(present) if is_same_acl(&present, acl) => Ok(false),
+        Some(present) if is_same_acl(&present, &interim_acl::widen(acl)) => Ok(true),
         Some(_) => Err(superseded(path)),
         None => Err(ZnodeAccessError::Denied(path.clone())),
     }
-}
-
-fn without_create(acl: &[Acl]) -> HashSet<Acl> {
-    acl.iter().map(|entry| Acl { create: false, ..entry.clone() }).collect()
 }
 
 /// Returns the znode's data, which is read again if it wasn't kept.
