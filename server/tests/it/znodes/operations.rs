@@ -332,6 +332,27 @@ zk.set_acls(top, [acl])";
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn undo_goes_on_below_a_parent_that_a_user_has_opened() {
+    let fixture = Fixture::new("opened").await;
+    let acl = "acl = lambda **more: [make_acl('world', 'anyone', True, True, delete=True, **more)]";
+    fixture.kazoo(&["top = root + '/t'", FILL, acl, "zk.set_acls(top, acl())"]).await;
+    let state = "result = [len(zk.get_children(root + '/t')), zk.get(root + '/t')[0].decode()]";
+    let before = fixture.kazoo(&[state]).await;
+    let deletion = fixture.apply("delete", fixture.deletion()).await;
+    assert_eq!(fixture.undo(&deletion).await.0, 403);
+
+    let reopen = format!(
+        "if zk.exists(root + '/t'): zk.delete(root + '/t')
+zk.create(root + '/t', {}.encode(), acl(create=True))",
+        before[1]
+    );
+    fixture.kazoo(&[acl, &reopen]).await;
+    let (status, problem) = fixture.undo(&deletion).await;
+    assert_eq!(status, 200, "{problem}");
+    assert_eq!(fixture.kazoo(&[state]).await, before);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn undo_of_an_unrecorded_delete_refuses_a_recreated_znode() {
     let fixture = Fixture::new("unrecorded").await;
     let before = fixture.fill().await;

@@ -1,7 +1,10 @@
 //! Lets an undo bring back the children of a znode whose ACL allows none. The znode gets an interim
 //! ACL, in which its administrators may create and delete. They could grant themselves that anyway.
 
-use menagerie_model::znodes::{Acl, ZnodePath};
+use menagerie_model::{
+    error::AppError,
+    znodes::{Acl, ZnodePath},
+};
 use menagerie_zookeeper::{
     session::Session,
     znodes::{ReadError, Write},
@@ -41,5 +44,7 @@ pub async fn end(session: &Session, path: ZnodePath, acl: Vec<Acl>) -> Read<()> 
     let write =
         Write::Acl { path, acl: acl.into(), version: stat.aversion, czxid: Some(stat.czxid) };
     let refusal = Writer::unconditional(session, vec![write]).apply().await?;
-    refusal.map_or(Ok(()), |refusal| Err(refusal.into()))
+    let is_conflict =
+        |kind: &AppError| matches!(kind, AppError::ZnodeBlocked { .. } | AppError::NoZnode { .. });
+    refusal.filter(|error| !is_conflict(&error.kind)).map_or(Ok(()), |error| Err(error.into()))
 }

@@ -351,6 +351,7 @@ impl WritePlanner {
                 acl => break require_unmasked(&ancestor, acl?)?.into(),
             }
         };
+        self.known.add_bytes(acl_bytes(&acl));
         for parent in missing.into_iter().rev() {
             self.known.insert(&parent, Known::Planned { acl: acl.clone(), checksum: None }).await?;
             let write = Write::create(parent, Some(Vec::new()), acl.to_vec());

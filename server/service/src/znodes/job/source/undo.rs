@@ -213,7 +213,8 @@ impl Source for Undo<'_> {
                     if stat.is_ephemeral() || found.checksum != checksum(write.data()) {
                         return Err(superseded(path));
                     }
-                    recreated.push((path.clone(), acl.clone()));
+                    let may_be_interim = interim_acl::is_needed(&reading.session, write);
+                    recreated.push((path.clone(), acl.clone(), may_be_interim));
                     // An interrupted undo may have left it without its counter and version.
                     let next = sequence.filter(|next| *next > stat.next_sequence());
                     batch.counters.extend(next.map(|next| Counter { parent: path.clone(), next }));
@@ -250,11 +251,12 @@ impl Source for Undo<'_> {
             }
         }
         self.entries.extend(pairs.rev().map(|(entry, _)| entry));
-        let checks =
-            recreated.iter().map(|(path, acl)| has_interim_acl(&reading.session, path, acl));
+        let checks = recreated.iter().map(|(path, acl, may_be_interim)| {
+            has_interim_acl(&reading.session, path, acl, *may_be_interim)
+        });
         let are_interim = join_limited(checks.collect()).await?;
-        for (znode, is_interim) in recreated.into_iter().zip(are_interim) {
-            batch.final_acls.extend(is_interim.then_some(znode));
+        for ((path, acl, _), is_interim) in recreated.into_iter().zip(are_interim) {
+            batch.final_acls.extend(is_interim.then_some((path, acl)));
         }
         let requests = acls.iter().map(|(path, ..)| read_acl(&reading.session, path)).collect();
         let present = join_limited(requests).await?;
@@ -303,10 +305,22 @@ async fn read_found(session: &Session, entries: &[UndoEntry]) -> Read<Vec<Option
 
 /// Fails unless a znode that is back has the ACL that it was deleted with, or the interim one of an
 /// interrupted undo.
-async fn has_interim_acl(session: &Session, path: &ZnodePath, acl: &[Acl]) -> Read<bool> {
+///
+/// A user may have added the permission to create, because its children can't come back without it.
+async fn has_interim_acl(
+    session: &Session,
+    path: &ZnodePath,
+    acl: &[Acl],
+    may_be_interim: bool,
+) -> Read<bool> {
+    let without_create = |acl: &[Acl]| -> Vec<Acl> {
+        acl.iter().map(|entry| Acl { create: false, ..entry.clone() }).collect()
+    };
     match read_acl(session, path).await? {
-        Some(present) if is_same_acl(&present, acl) => Ok(false),
-        Some(present) if is_same_acl(&present, &interim_acl::widen(acl)) => Ok(true),
+        Some(present) if may_be_interim && is_same_acl(&present, &interim_acl::widen(acl)) => {
+            Ok(true)
+        }
+        Some(present) if is_same_acl(&without_create(&present), &without_create(acl)) => Ok(false),
         Some(_) => Err(superseded(path)),
         None => Err(ZnodeAccessError::Denied(path.clone())),
     }
