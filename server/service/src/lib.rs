@@ -49,7 +49,7 @@ use std::{
     sync::{Arc, atomic::AtomicBool},
 };
 
-use async_recursion::async_recursion as boxed;
+use menagerie_boxed::boxed;
 use menagerie_core::{clock::Clock, config::Config, recreation::Recreation};
 use menagerie_integrations::archive::Archive;
 use menagerie_kubernetes::Clusters;

@@ -90,12 +90,12 @@ impl OperationService {
 
     /// Like [`Self::request`], but a form also passes the name that the user has typed.
     #[boxed]
-    pub async fn confirm<'a>(
-        &'a self,
+    pub async fn confirm(
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         input: ActionInput,
-        confirmation: Confirmation<'a>,
+        confirmation: Confirmation<'_>,
     ) -> Result<Submitted<OperationId>> {
         let Confirmation { reason, fingerprint, typed_name } = confirmation;
         let action = input.action();

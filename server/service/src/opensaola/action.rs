@@ -45,10 +45,10 @@ pub struct Confirmation<'a> {
 impl OpenSaolaService {
     /// Plans an action without writing anything.
     #[boxed]
-    pub async fn plan_package<'a>(
-        &'a self,
+    pub async fn plan_package(
+        &self,
         cx: &RequestContext,
-        request: PackageRequest<'a>,
+        request: PackageRequest<'_>,
     ) -> Result<PackagePlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
         build_plan(&cluster, request).await.map(|(plan, _)| plan)
@@ -56,11 +56,11 @@ impl OpenSaolaService {
 
     /// Runs and audits a confirmed action.
     #[boxed]
-    pub async fn change_package<'a>(
-        &'a self,
+    pub async fn change_package(
+        &self,
         cx: &RequestContext,
-        request: PackageRequest<'a>,
-        confirmation: Confirmation<'a>,
+        request: PackageRequest<'_>,
+        confirmation: Confirmation<'_>,
     ) -> Result<ChangeOutcome> {
         let action = audit_action(request.action);
         let details = json!({"cluster": request.cluster, "package": request.package});

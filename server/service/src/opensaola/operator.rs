@@ -81,11 +81,11 @@ impl OpenSaolaService {
     /// Creates an operator. Here the confirmation's reviewed version is the name of the package
     /// that the user saw.
     #[boxed]
-    pub async fn create_operator<'a>(
-        &'a self,
+    pub async fn create_operator(
+        &self,
         cx: &RequestContext,
         form: &OperatorForm,
-        confirmation: Confirmation<'a>,
+        confirmation: Confirmation<'_>,
     ) -> Result<ChangeOutcome> {
         let details = json!({
             "cluster": form.cluster,
@@ -123,10 +123,10 @@ impl OpenSaolaService {
 
     /// Plans a change to an operator without writing anything.
     #[boxed]
-    pub async fn plan_operator<'a>(
-        &'a self,
+    pub async fn plan_operator(
+        &self,
         cx: &RequestContext,
-        request: OperatorRequest<'a>,
+        request: OperatorRequest<'_>,
     ) -> Result<OperatorPlan> {
         let cluster = self.package_cluster(cx, request.cluster)?;
         plan::change(&cluster, request).await.map(|(plan, _)| plan)
@@ -134,11 +134,11 @@ impl OpenSaolaService {
 
     /// Runs and audits a confirmed change.
     #[boxed]
-    pub async fn change_operator<'a>(
-        &'a self,
+    pub async fn change_operator(
+        &self,
         cx: &RequestContext,
-        request: OperatorRequest<'a>,
-        confirmation: Confirmation<'a>,
+        request: OperatorRequest<'_>,
+        confirmation: Confirmation<'_>,
     ) -> Result<ChangeOutcome> {
         let details = json!({
             "cluster": request.cluster,

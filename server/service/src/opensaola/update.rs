@@ -104,11 +104,11 @@ impl OpenSaolaService {
     /// Starts or cancels a package update, or files a request for it. Cancelling is a recovery, so
     /// no policy restricts it.
     #[boxed]
-    pub async fn update_package<'a>(
-        &'a self,
+    pub async fn update_package(
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
-        confirmation: UpdateConfirmation<'a>,
+        confirmation: UpdateConfirmation<'_>,
     ) -> Result<Submitted<ChangeOutcome>> {
         let action = audit_action(confirmation.cancel);
         let change = Change {

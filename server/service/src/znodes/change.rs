@@ -103,12 +103,12 @@ pub struct AppliedChange {
 impl ZnodeService {
     /// Authorises, checks and applies a change, or files a request for it.
     #[boxed]
-    pub async fn change_znode<'a>(
-        &'a self,
+    pub async fn change_znode(
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         change: &ZnodeChange,
-        confirmation: Confirmation<'a>,
+        confirmation: Confirmation<'_>,
     ) -> Result<Outcome<AppliedChange>> {
         let path = change.path();
         for (verb, path) in change.required_verbs() {

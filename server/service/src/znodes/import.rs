@@ -127,12 +127,12 @@ impl ZnodeService {
 
     /// Creates missing znodes, with their missing parents.
     #[boxed]
-    pub async fn import_znodes<'a>(
-        &'a self,
+    pub async fn import_znodes(
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         source: ImportSource,
-        options: ImportOptions<'a>,
+        options: ImportOptions<'_>,
     ) -> Result<Outcome<ImportSummary>> {
         let (reason, wait) = (options.reason, options.wait);
         let Some(job) = self.import_job(cx, name, source, options)? else {
@@ -157,12 +157,12 @@ impl ZnodeService {
 
     /// Counts what an import would do now, and fails where it would.
     #[boxed]
-    pub async fn preview_import<'a>(
-        &'a self,
+    pub async fn preview_import(
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         source: ImportSource,
-        options: ImportOptions<'a>,
+        options: ImportOptions<'_>,
     ) -> Result<ImportSummary> {
         let limit = options.wait;
         let Some(job) = self.import_job(cx, name, source, options)? else {
@@ -174,12 +174,12 @@ impl ZnodeService {
 
     /// Like [`Self::preview_import`], and lists the differences.
     #[boxed]
-    pub async fn compare_upload<'a>(
-        &'a self,
+    pub async fn compare_upload(
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
         upload: Upload,
-        options: ImportOptions<'a>,
+        options: ImportOptions<'_>,
     ) -> Result<ImportDifferences> {
         let limit = options.wait;
         let job = self.import_job(cx, name, ImportSource::Upload(upload), options)?;

@@ -63,14 +63,14 @@ pub struct Upload {
 impl Upload {
     /// Adds a file, or skips it if `path` isn't that of a snapshot or a log.
     #[boxed]
-    pub async fn add_file<'a>(&'a mut self, path: &str, content: Content<'a>) -> Result<()> {
+    pub async fn add_file(&mut self, path: &str, content: Content<'_>) -> Result<()> {
         let path = PathBuf::from(path.replace('\\', "/"));
         self.receive(content, move |spool, mut content| spool.add(&path, &mut content)).await
     }
 
     /// Adds the files of a tar archive, which may be gzipped.
     #[boxed]
-    pub async fn add_archive<'a>(&'a mut self, content: Content<'a>) -> Result<()> {
+    pub async fn add_archive(&mut self, content: Content<'_>) -> Result<()> {
         self.receive(content, Spool::add_archive).await
     }
 

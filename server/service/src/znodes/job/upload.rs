@@ -86,11 +86,11 @@ impl ZnodeService {
     /// Checks a file of any supported kind while it arrives, and stores its znodes for a day. `to`
     /// is where they are meant to go, if that is known, and decides which of them are secret.
     #[boxed]
-    pub async fn upload_file<'a>(
-        &'a self,
+    pub async fn upload_file(
+        &self,
         cx: &RequestContext,
         name: &EnsembleName,
-        mut content: BoxStream<'a, Result<Bytes>>,
+        mut content: BoxStream<'_, Result<Bytes>>,
         to: Option<ZnodePath>,
     ) -> Result<Upload> {
         cx.authorize(Verb::ZnodeWrite, name)?;
