@@ -1,7 +1,7 @@
 //! Messages of the operations list, and of an operation's page with its steps and evidence.
 
 use menagerie_model::{
-    EnsembleStatus, MyId, Timestamp,
+    EnsembleStatus, Health, MyId, Timestamp,
     actions::ActionKind,
     ensemble::operator_problem::OperatorProblem,
     operations::{
@@ -166,6 +166,7 @@ pub(crate) enum Margin {
     NoSpareVoter,
     SpareVoters(u16),
     NoQuorum,
+    Unknown,
 }
 
 impl Margin {
@@ -174,6 +175,7 @@ impl Margin {
             Some(_) if status.quorum.voters == 1 => Self::SingleVoter,
             Some(0) => Self::NoSpareVoter,
             Some(spare) => Self::SpareVoters(spare),
+            None if status.health == Health::Unknown => Self::Unknown,
             None => Self::NoQuorum,
         }
     }

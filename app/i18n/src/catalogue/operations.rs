@@ -238,6 +238,9 @@ fn quorum_text(status: &EnsembleStatus, is_open: bool) -> String {
                 count!(n, ["failure", "failures"], ["个"])
             )
         }
+        Margin::Unknown => {
+            message!("unknown, because too few members answer.", "未知，因为应答的成员太少。")
+        }
         Margin::NoQuorum => message!(
             "{} of {} voters up; {} needed.",
             "{1} 个中有 {0} 个在服务；需要 {2} 个。",

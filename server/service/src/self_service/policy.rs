@@ -68,8 +68,7 @@ impl PolicyService {
         cx: &RequestContext,
         scope: &Scope,
     ) -> Result<Option<StoredPolicy>> {
-        if !cx.rights().scopes(Verb::View).iter().any(|visible| visible.intersect(scope).is_some())
-        {
+        if !is_visible(cx, scope) {
             return Ok(None);
         }
         self.store
@@ -183,4 +182,9 @@ fn conflict(scope: &Scope) -> Error {
         AppError::Changed,
         format!("could not change the policy of `{scope}`, which has another revision"),
     )
+}
+
+/// Returns whether the caller can view any part of the scope.
+pub(super) fn is_visible(cx: &RequestContext, scope: &Scope) -> bool {
+    cx.rights().scopes(Verb::View).iter().any(|visible| visible.intersect(scope).is_some())
 }

@@ -2,10 +2,11 @@
 
 use menagerie_core::{
     context::RequestContext,
-    error::{LogError, Result},
+    error::{Error, LogError, Result},
 };
 use menagerie_model::{
     access::{Scope, Verb},
+    error::AppError,
     form_field::Field,
     self_service::policy::{Policy, enclosing_scopes, governing_scope},
 };
@@ -14,7 +15,7 @@ use menagerie_view::self_service::{
     policy_form::{FormState, PoliciesPage, PolicyEditorPage, PolicyForm, PolicyPage, parse_scope},
 };
 
-use super::PolicyService;
+use super::{PolicyService, policy::is_visible};
 use crate::boxed;
 
 const PAGE_SIZE: u32 = 50;
@@ -36,6 +37,12 @@ impl PolicyService {
     #[boxed]
     pub async fn policy_page(&self, cx: &RequestContext, scope: &str) -> Result<PolicyPage> {
         let scope = parse_scope(scope)?;
+        if !is_visible(cx, &scope) {
+            return Err(Error::new(
+                AppError::NoPage,
+                "could not show a policy: outside of their scopes",
+            ));
+        }
         let own = self.get_policy(cx, &scope).await?;
         let mut wider = Vec::new();
         for enclosing in enclosing_scopes(&scope).into_iter().rev().skip(1) {

@@ -189,10 +189,7 @@ pub fn guard(fact: &RestoreFact) -> String {
 pub const fn guard_note(fact: &RestoreFact) -> Option<&'static str> {
     Some(match fact {
         RestoreFact::Unsupported => {
-            text!(
-                "Restore into a new ensemble instead, or adopt this one first.",
-                "请改为恢复到新集群，或先接管此集群。"
-            )
+            text!("Restore into a new ensemble instead.", "请改为恢复到新集群。")
         }
         RestoreFact::NoStore => text!(
             "The present data is saved there first. Set backup.folder or backup.s3 in Menagerie's \
