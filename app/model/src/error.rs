@@ -257,6 +257,8 @@ pub enum AppError {
     EnsembleUnreachable {
         name: EnsembleName,
     },
+    /// No member lists its clients.
+    ClientsUnknown,
     /// The ensemble refuses a session with the given credentials.
     EnsembleRefuses {
         name: EnsembleName,
@@ -311,7 +313,7 @@ pub enum AppError {
 
 impl AppError {
     /// The keys of all variants, except five that only occur when a browser signs in.
-    pub const KINDS: [&'static str; 68] = [
+    pub const KINDS: [&'static str; 69] = [
         "signed_out",
         "sign_in_refused",
         "sign_in_slowed",
@@ -365,6 +367,7 @@ impl AppError {
         "not_recorded",
         "cluster_silent",
         "ensemble_silent",
+        "clients_unknown",
         "ensemble_refuses",
         "ensemble_tls",
         "unreachable",
@@ -465,6 +468,7 @@ impl AppError {
             | AppError::OperationUnseen { .. }
             | AppError::ClusterUnreachable { .. }
             | AppError::EnsembleUnreachable { .. }
+            | AppError::ClientsUnknown
             | AppError::Unreachable => 503,
         }
     }

@@ -147,6 +147,7 @@ impl FormError {
             | "operation_unseen"
             | "cluster_silent"
             | "ensemble_silent"
+            | "clients_unknown"
             | "company_fails" => Some(503),
             "internal" | "not_recorded" => Some(500),
             _ => Some(400),

@@ -63,13 +63,18 @@ impl Top {
 
     fn format(&self, load: &ClientLoad, max_rows: usize) -> String {
         let total = &load.total;
+        let sum = |text: String| match (load.complete, total.sessions) {
+            (true, _) => Some(text),
+            (false, 0) => None,
+            (false, _) => Some(format!("at least {text}")),
+        };
         let head = format!(
             "{}  sessions {}  requests {}  watches {}  ephemeral znodes {}",
             self.ensemble,
-            thousands(total.sessions),
-            or_dash(total.rate.map(rate)),
+            or_dash(sum(thousands(total.sessions))),
+            or_dash(total.rate.map(rate).and_then(sum)),
             or_dash(load.watches.map(thousands)),
-            or_dash(total.ephemerals.map(thousands)),
+            or_dash(total.ephemerals.map(thousands).and_then(sum)),
         );
         let sections = [head, warnings(load), paths(load), self.clients(load, max_rows)];
         sections.into_iter().filter(|section| !section.is_empty()).collect::<Vec<_>>().join("\n\n")
@@ -149,6 +154,11 @@ fn warnings(load: &ClientLoad) -> String {
             "{} didn't list clients. Allow the AdminServer or the commands cons and dump.",
             load.unreachable.join(", ")
         ));
+    }
+    if !load.unasked.is_empty() {
+        lines.push(format!("The clients of {} are unknown.", load.unasked.join(", ")));
+    } else if !load.complete && load.unreachable.is_empty() {
+        lines.push("Not all members are known, so there may be more clients.".into());
     }
     if !load.unlisted_watches.is_empty() {
         lines.push(format!(

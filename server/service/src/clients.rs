@@ -28,9 +28,14 @@ use std::{
 };
 
 use futures::future::BoxFuture;
-use menagerie_core::{clock::Clock, config::Config, context::RequestContext, error::Result};
+use menagerie_core::{
+    clock::Clock,
+    config::Config,
+    context::RequestContext,
+    error::{Error, Result},
+};
 use menagerie_kubernetes::Clusters;
-use menagerie_model::{EnsembleName, Verb, ensemble::client::KnownClient};
+use menagerie_model::{EnsembleName, Verb, ensemble::client::KnownClient, error::AppError};
 use menagerie_state::FleetState;
 use menagerie_store::Store;
 use menagerie_view::ensemble::{
@@ -116,6 +121,12 @@ impl ClientService {
     ) -> Result<Clients> {
         let readable = self.readable(cx, name)?;
         let (clients, _) = Box::pin(self.clients_with_watches(&readable, false, write_rates)).await;
+        if clients.coverage.is_empty() {
+            return Err(Error::new(
+                AppError::ClientsUnknown,
+                "could not list any member's clients",
+            ));
+        }
         Ok(clients)
     }
 
@@ -207,7 +218,7 @@ impl ClientService {
             .sort_by(|a, b| b.requests.cmp(&a.requests).then_with(|| a.session.cmp(&b.session)));
         Clients {
             sessions,
-            unreachable: reading.unreachable.clone(),
+            coverage: reading.coverage.clone(),
             max_per_address: reading.max_per_address,
             at: reading.at,
         }

@@ -6,6 +6,8 @@ pub struct ClientMessages {
     pub title: &'static str,
     pub caption: &'static str,
     pub unlisted: fn(&[String]) -> String,
+    /// Takes the members that weren't asked, which is none if they aren't known.
+    pub unasked: fn(&[String]) -> String,
     pub filter: &'static str,
     pub how_to_connect: &'static str,
     pub no_pod: &'static str,

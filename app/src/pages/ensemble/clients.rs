@@ -9,7 +9,7 @@ use menagerie_i18n::number::{bytes, rate, thousands};
 use menagerie_model::{EnsembleKind, EnsembleName, znodes::escape_invisible};
 use menagerie_routes as routes;
 use menagerie_routes::ListQuery;
-use menagerie_view::ensemble::client_load::{ClientLoad, LoadQuery, PathLoad};
+use menagerie_view::ensemble::client_load::{ClientLoad, LoadFigures, LoadQuery, PathLoad};
 
 use self::table::client_table;
 use crate::{
@@ -176,9 +176,12 @@ fn notes(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
     let watches = &load.watches;
     let warning = |title: String| view! { <Note shape=Shape::Warn title detail="" /> };
+    let coverage = &load.coverage;
     let unreachable =
-        (!load.unreachable.is_empty()).then(|| warning((text.unlisted)(&load.unreachable)));
-    let unlisted = (!watches.unlisted.is_empty() && load.unreachable.is_empty())
+        (!coverage.silent.is_empty()).then(|| warning((text.unlisted)(&coverage.silent)));
+    let unasked = (!coverage.unasked.is_empty() || !coverage.knows_members)
+        .then(|| warning((text.unasked)(&coverage.unasked)));
+    let unlisted = (!watches.unlisted.is_empty() && coverage.silent.is_empty())
         .then(|| warning((text.watches_unlisted)(&watches.unlisted)));
     let crowded = (!watches.crowded.is_empty()).then(|| {
         let members: Vec<String> = watches.crowded.iter().map(|(pod, _)| pod.clone()).collect();
@@ -209,6 +212,7 @@ fn notes(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView {
     });
     erased(view! {
         {unreachable}
+        {unasked}
         {unlisted}
         {crowded}
     })
@@ -218,12 +222,16 @@ fn totals(_: &EnsembleName, _: &LoadQuery, load: &ClientLoad) -> AnyView {
     let text = &messages().clients;
     let columns = &text.columns;
     let or_dash = |value: Option<String>| value.unwrap_or_else(|| "–".to_owned());
+    let prefix = if load.coverage.is_complete() { "" } else { "≥ " };
+    let sum = |figure: fn(LoadFigures) -> Option<String>| {
+        or_dash(load.total.and_then(figure).map(|text| format!("{prefix}{text}")))
+    };
     figures(vec![
-        (columns.sessions, thousands(load.total.sessions)),
-        (columns.requests, or_dash(load.total.rate.map(rate))),
-        (columns.waiting, thousands(load.total.outstanding)),
+        (columns.sessions, sum(|total| Some(thousands(total.sessions)))),
+        (columns.requests, sum(|total| total.rate.map(rate))),
+        (columns.waiting, sum(|total| Some(thousands(total.outstanding)))),
         (text.watches, or_dash(load.watches.total.map(thousands))),
-        (columns.ephemerals, or_dash(load.total.ephemerals.map(thousands))),
+        (columns.ephemerals, sum(|total| total.ephemerals.map(thousands))),
     ])
 }
 
@@ -243,7 +251,7 @@ fn clients(name: &EnsembleName, query: &LoadQuery, load: &ClientLoad) -> AnyView
     }
     // A member that didn't answer may have clients.
     let connect = routes::connect(name, &Default::default()).to_string();
-    erased(load.unreachable.is_empty().then(|| {
+    erased(load.coverage.is_complete().then(|| {
         view! {
             <Empty icon=IconName::User title=text.none detail=text.none_detail>
                 <a class="btn s" href=connect>

@@ -64,12 +64,36 @@ impl ClientSession {
 pub struct Clients {
     /// Sorted by number of requests, descending.
     pub sessions: Vec<ClientSession>,
-    /// Members that didn't report their sessions.
-    pub unreachable: Vec<String>,
+    pub coverage: Coverage,
     /// A member's connection limit per address. 0 means unlimited, `None` unknown.
     pub max_per_address: Option<u32>,
     /// When the members were queried.
     pub at: Timestamp,
+}
+
+/// Which members a list of sessions is from. One that doesn't serve has none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Coverage {
+    /// The number of members that have listed theirs.
+    pub listed: usize,
+    /// The pods of those that were asked, and didn't.
+    pub silent: Vec<String>,
+    /// The pods of those that may serve, but weren't asked, because the polls don't show that.
+    pub unasked: Vec<String>,
+    /// Whether the ensemble is known to have no further members.
+    pub knows_members: bool,
+}
+
+impl Coverage {
+    /// Returns whether a session that the list lacks isn't connected.
+    pub const fn is_complete(&self) -> bool {
+        self.knows_members && self.silent.is_empty() && self.unasked.is_empty()
+    }
+
+    /// Returns whether nothing is known about the clients.
+    pub const fn is_empty(&self) -> bool {
+        self.listed == 0 && !self.is_complete()
+    }
 }
 
 /// The clients of an ensemble, without Menagerie.

@@ -3,7 +3,7 @@
 use menagerie_model::{Timestamp, ensemble::client::ClientPod, znodes::ZnodePath};
 use serde::{Deserialize, Serialize};
 
-use super::client::ClientSession;
+use super::client::{ClientSession, Coverage};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
@@ -23,8 +23,8 @@ impl LoadQuery {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ClientLoad {
-    /// All sessions but Menagerie's own, whatever the filter.
-    pub total: LoadFigures,
+    /// The listed sessions but Menagerie's own, whatever the filter. `None` without any list.
+    pub total: Option<LoadFigures>,
     /// The busiest of those that match the filter, with Menagerie last.
     pub workloads: Vec<Workload>,
     /// The number of further ones.
@@ -32,15 +32,14 @@ pub struct ClientLoad {
     /// The busiest top-level znodes that the viewer can see. `None` if no member counts by path.
     pub paths: Option<Vec<PathLoad>>,
     pub watches: Watches,
-    /// Members that didn't list their sessions.
-    pub unreachable: Vec<String>,
+    pub coverage: Coverage,
     /// A member's connection limit per address. 0 means unlimited, `None` unknown.
     pub max_per_address: Option<u32>,
     pub at: Timestamp,
 }
 
 /// The sums over some sessions. A sum is `None` if one of its parts is unknown.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LoadFigures {
     pub sessions: u64,
     /// Requests per second.

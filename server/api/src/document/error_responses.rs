@@ -297,6 +297,7 @@ pub(super) fn all() -> Vec<ErrorResponse> {
                 AppError::OperationUnseen { operation: operation() },
                 AppError::ClusterUnreachable { cluster: "alpha".into() },
                 AppError::EnsembleUnreachable { name: ensemble() },
+                AppError::ClientsUnknown,
             ],
         ),
     ];

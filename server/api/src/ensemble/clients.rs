@@ -15,7 +15,8 @@ use crate::{
 
 /// Lists client sessions with their pods and ephemeral znodes, most requests first.
 ///
-/// Members that don't report their sessions are omitted.
+/// Members that don't report their sessions are omitted. If none does, it fails with
+/// `clients_unknown`.
 #[utoipa::path(
     get,
     path = "/ensembles/{cluster}/{namespace}/{name}/clients",

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use menagerie_core::{context::RequestContext, error::LogError};
-use menagerie_model::{EnsembleName, MemberState};
+use menagerie_model::EnsembleName;
 use menagerie_view::ensemble::{
     client::{ClientSession, Clients, Connected, ConnectedClient},
     client_load::{ClientOwner, LoadQuery},
@@ -29,8 +29,8 @@ impl ClientService {
         let is_undecided = |session: &ClientSession| {
             session.user.is_none() && !session.is_own && !readable.includes(session)
         };
-        let is_complete = self.has_all_sessions(&readable.host, &clients)
-            && !clients.sessions.iter().any(is_undecided);
+        let is_complete =
+            Self::has_all_sessions(&clients) && !clients.sessions.iter().any(is_undecided);
         clients.sessions.retain(|session| readable.includes(session));
         let (workloads, more) = workloads::group(clients.sessions, &LoadQuery::default());
         let others = workloads.iter().filter(|workload| workload.owner != ClientOwner::Menagerie);
@@ -50,20 +50,14 @@ impl ClientService {
         clients.sessions.retain(|session| !session.is_own);
         self.describe_sessions(name, &mut clients.sessions).await;
         let has_others = clients.sessions.iter().any(|session| !session.is_own);
-        if !has_others && !self.has_all_sessions(name, &clients) {
+        if !has_others && !Self::has_all_sessions(&clients) {
             return None;
         }
         Some(has_others)
     }
 
-    /// Returns whether every member either has listed its sessions or is known to have none.
-    fn has_all_sessions(&self, name: &EnsembleName, clients: &Clients) -> bool {
-        let Ok(status) = self.lookup.status_of(name) else { return false };
-        let knows_members = status.quorum.serving > 0
-            && !status.is_partly_visible()
-            && status.members.iter().all(|member| {
-                !matches!(member.state, MemberState::Unknown | MemberState::ReadOnly)
-            });
-        knows_members && clients.unreachable.is_empty()
+    /// Without a member that serves, the clients may only be waiting.
+    const fn has_all_sessions(clients: &Clients) -> bool {
+        clients.coverage.is_complete() && clients.coverage.listed > 0
     }
 }

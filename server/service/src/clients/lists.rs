@@ -25,7 +25,9 @@ impl ClientService {
         max_age: Duration,
     ) -> Arc<Reading> {
         let take = |previous: Option<Arc<Reading>>| async move {
-            Reading::take(&self.client_sources(name), previous.as_deref(), self.clock.now()).await
+            let status = self.state.statuses.find(name).map(|row| row.status);
+            let sources = self.client_sources(name);
+            Reading::take(status.as_deref(), &sources, previous.as_deref(), self.clock.now()).await
         };
         self.cache.sessions.get(name, max_age, take).await
     }

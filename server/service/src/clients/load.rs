@@ -51,7 +51,7 @@ impl ClientService {
             Box::pin(self.clients_with_watches(&readable, is_refresh, write_rates)),
             counters
         );
-        let Clients { sessions, unreachable, max_per_address, at } = clients;
+        let Clients { sessions, coverage, max_per_address, at } = clients;
         let paths = counters.as_ref().and_then(|counters| counters.paths.as_ref());
         let paths = paths.map(|paths| {
             paths
@@ -62,6 +62,7 @@ impl ClientService {
                 .collect()
         });
         let total = LoadFigures::sum(sessions.iter().filter(|session| !session.is_own));
+        let total = (!coverage.is_empty()).then_some(total);
         let (workloads, more_workloads) = workloads::group(sessions, query);
         let can_count = readable.is_everything() && cx.rights().may(Verb::Restart, name);
         let watches = match counters {
@@ -74,7 +75,7 @@ impl ClientService {
             more_workloads,
             paths,
             watches,
-            unreachable,
+            coverage,
             max_per_address,
             at,
         })

@@ -52,7 +52,7 @@ impl ClientService {
             .await
             .and_then(|mut known| known.remove(owner))
             .map(Box::new);
-        SessionOwner::Unlisted { is_disconnected: clients.unreachable.is_empty(), last_seen }
+        SessionOwner::Unlisted { is_disconnected: clients.coverage.is_complete(), last_seen }
     }
 
     /// Fills in the client of each queue entry.
@@ -74,7 +74,7 @@ impl ClientService {
         let known = self
             .recall(name, &entries.iter().map(|entry| entry.session.as_str()).collect::<Vec<_>>())
             .await;
-        let is_complete = known.is_some() && clients.unreachable.is_empty();
+        let is_complete = known.is_some() && clients.coverage.is_complete();
         let mut known = known.unwrap_or_default();
         for session in queued {
             let client = known.entry(session.session.clone()).or_default();

@@ -3,8 +3,10 @@
 use std::collections::HashMap;
 
 use futures::future::join_all;
-use menagerie_model::{Timestamp, ensemble::client::format_session_id};
-use menagerie_view::ensemble::client::ClientSession;
+use menagerie_model::{
+    EnsembleStatus, Health, MemberState, Timestamp, ensemble::client::format_session_id,
+};
+use menagerie_view::ensemble::client::{ClientSession, Coverage};
 use menagerie_zookeeper::clients::Connection;
 use tokio::time::Instant;
 
@@ -14,7 +16,7 @@ use crate::boxed;
 pub struct Reading {
     /// By ID. They lack their pods, and what depends on the viewer.
     pub sessions: HashMap<i64, ClientSession>,
-    pub unreachable: Vec<String>,
+    pub coverage: Coverage,
     pub max_per_address: Option<u32>,
     pub at: Timestamp,
     pub is_first: bool,
@@ -24,16 +26,32 @@ pub struct Reading {
 
 impl Reading {
     #[boxed]
-    pub async fn take(sources: &[MemberSource], previous: Option<&Self>, now: Timestamp) -> Self {
+    pub async fn take(
+        status: Option<&EnsembleStatus>,
+        sources: &[MemberSource],
+        previous: Option<&Self>,
+        now: Timestamp,
+    ) -> Self {
         let read =
             async |source: &MemberSource| Some((source.connections().await?, Instant::now()));
         let mut reading = Self::empty(previous, now);
         for (source, answer) in sources.iter().zip(join_all(sources.iter().map(read)).await) {
             let Some((connections, answered_at)) = answer else {
-                reading.unreachable.push(source.pod().to_owned());
+                reading.coverage.silent.push(source.pod().to_owned());
                 continue;
             };
             reading.add(source.pod(), connections, answered_at, previous);
+        }
+        reading.coverage.listed = reading.answered_at.len();
+        if let Some(status) = status {
+            let may_serve = status.members.iter().filter(|member| {
+                let is_asked = sources.iter().any(|source| source.pod() == member.pod);
+                !is_asked
+                    && (member.state.is_serving()
+                        || matches!(member.state, MemberState::Unknown | MemberState::ReadOnly))
+            });
+            reading.coverage.unasked = may_serve.map(|member| member.pod.clone()).collect();
+            reading.coverage.knows_members = status.health != Health::Unknown;
         }
         if let Some(source) =
             sources.iter().find(|source| reading.answered_at.contains_key(source.pod()))
@@ -47,7 +65,7 @@ impl Reading {
         let is_first = previous.is_none();
         Self {
             sessions: HashMap::new(),
-            unreachable: Vec::new(),
+            coverage: Coverage::default(),
             max_per_address: None,
             at,
             is_first,

@@ -31,11 +31,13 @@ use crate::Time;
         "watchesCountMs": null,
         "unlistedWatches": [],
         "unreachable": [],
+        "unasked": [],
+        "complete": true,
         "at": "2026-12-21T14:02:17Z"
     })
 )]
 pub struct ClientLoad {
-    /// All sessions but Menagerie's own, whatever the filter.
+    /// The listed sessions but Menagerie's own, whatever the filter. See `complete`.
     pub total: ClientFigures,
     /// The 100 busiest, with Menagerie last.
     pub workloads: Vec<ClientWorkload>,
@@ -56,6 +58,10 @@ pub struct ClientLoad {
     pub unlisted_watches: Vec<String>,
     /// The pods of members that couldn't list their sessions.
     pub unreachable: Vec<String>,
+    /// The pods of members that weren't asked, because the polls don't show that they serve.
+    pub unasked: Vec<String>,
+    /// Whether every member that may have clients has listed them. If not, `total` is a lower bound.
+    pub complete: bool,
     #[schema(value_type = String, format = DateTime)]
     pub at: Time,
 }
@@ -170,7 +176,7 @@ impl From<view::ClientLoad> for ClientLoad {
     fn from(load: view::ClientLoad) -> Self {
         let watches = load.watches;
         Self {
-            total: load.total.into(),
+            total: load.total.unwrap_or_default().into(),
             workloads: load.workloads.into_iter().map(ClientWorkload::from).collect(),
             more_workloads: load.more_workloads,
             paths: load.paths.map(|paths| paths.into_iter().map(PathLoad::from).collect()),
@@ -179,7 +185,9 @@ impl From<view::ClientLoad> for ClientLoad {
             watches_counted_at: watches.counted.map(|count| count.at.into()),
             watches_count_ms: watches.counted.map(|count| count.took_ms),
             unlisted_watches: watches.unlisted,
-            unreachable: load.unreachable,
+            complete: load.coverage.is_complete(),
+            unreachable: load.coverage.silent,
+            unasked: load.coverage.unasked,
             at: load.at.into(),
         }
     }

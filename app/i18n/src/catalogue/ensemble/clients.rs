@@ -12,6 +12,19 @@ pub const CLIENTS: ClientMessages = ClientMessages {
         "Clients by workload, the busiest first",
         "按工作负载分组的客户端，最繁忙的在前"
     ),
+    unasked: |members| {
+        if members.is_empty() {
+            return message!(
+                "Not all members are known, so there may be more clients.",
+                "并非所有成员都已知，因此可能还有更多客户端。"
+            );
+        }
+        message!(
+            "The clients of {} are unknown, because the polls don't show who serves there.",
+            "无法获知 {} 上的客户端，因为轮询未能确认其是否在提供服务。",
+            list(members)
+        )
+    },
     unlisted: |members| {
         message!(
             "{} didn't list its clients. Allow the AdminServer or the commands cons and dump \

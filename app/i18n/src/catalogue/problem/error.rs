@@ -485,6 +485,13 @@ pub(super) fn message_and_advice(error: &AppError) -> (String, String) {
                 "其成员已宕机，或因繁忙而未能及时应答。请重试。"
             ),
         ),
+        AppError::ClientsUnknown => (
+            message!("No member has listed its clients.", "没有成员列出其客户端。"),
+            message!(
+                "Check that the members can be polled, and allow the AdminServer or the command cons.",
+                "请确认可以轮询各成员，并启用 AdminServer 或允许命令 cons。"
+            ),
+        ),
         AppError::EnsembleRefuses { name } => (
             message!(
                 "{}/{} requires sign-in, and Menagerie has no credential that it accepts.",

@@ -89,7 +89,7 @@ pub fn plaintext_clients(name: &EnsembleName, clients: &Clients) -> AnyView {
     let text = &messages().security;
     let columns = &text.client_columns;
     let mut sessions: BTreeMap<String, u32> = BTreeMap::new();
-    let mut unknown = clients.unreachable.clone();
+    let mut unknown = [&clients.coverage.silent[..], &clients.coverage.unasked].concat();
     for session in &clients.sessions {
         if session.uses_tls.is_some() {
             let workload = session.pod.as_ref().map(|pod| {
@@ -102,7 +102,8 @@ pub fn plaintext_clients(name: &EnsembleName, clients: &Clients) -> AnyView {
         }
     }
     let remark = if unknown.is_empty() {
-        sessions.is_empty().then(|| text.no_plaintext_clients.to_owned())
+        (sessions.is_empty() && clients.coverage.is_complete())
+            .then(|| text.no_plaintext_clients.to_owned())
     } else {
         Some((text.unknown_clients)(&unknown.join(", ")))
     };
