@@ -174,6 +174,8 @@ pub enum BackupBlocker {
     Running,
     /// No backup with that time exists.
     NoBackup,
+    /// The ensemble has no exact backup, from which a history could be read.
+    NoHistory,
     /// The file can't be read from the folder or bucket.
     Unreadable,
     /// The target ensemble is unknown or unreachable.

@@ -18,6 +18,7 @@ pub use format::DataFormat;
 
 pub use path::{
     MAX_PATH_BYTES, MAX_PATH_DEPTH, PathError, ZnodePath, cmp_walk_order, escape_invisible,
+    is_sequential,
 };
 
 /// `Stat` of `zookeeper.jute`.

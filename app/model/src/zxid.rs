@@ -39,6 +39,12 @@ impl Zxid {
         }
     }
 
+    /// Returns whether `self` is as far as `needed`. No transaction has an epoch's first zxid, so
+    /// the previous epoch reaches that.
+    pub const fn has_reached(self, needed: Zxid) -> bool {
+        self.0 >= needed.0 || needed.counter() == 0 && self.epoch() + 1 == needed.epoch()
+    }
+
     /// Parses the `0x…` format of `srvr` and `mntr`.
     pub fn parse_hex(text: &str) -> Option<Self> {
         u64::from_str_radix(text.trim().strip_prefix("0x")?, 16).ok().map(Self)

@@ -46,7 +46,7 @@ pub use past::{Excerpt, Past, PastWrite, Version};
 pub use patches::{Merger, Patches};
 pub use point::{Open, Origin, Point, Until};
 pub use segment::{Segment, read_transactions, verify_segment};
-pub use series::{Surroundings, read_surroundings};
+pub use series::{SeriesList, Surroundings, find_main_deleter, read_surroundings};
 pub use summary::{Summary, fingerprint_snapshot};
 pub use unpack::{Append, Closing, Survey, Unpacked};
 pub use volume::{BLOCK_BYTES, Files, RemoteFile, Volume};

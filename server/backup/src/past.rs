@@ -5,18 +5,23 @@ use std::collections::{BTreeSet, VecDeque};
 use menagerie_datadir::{
     Change, Overlay, Retained, SessionId, SnapshotReader, StoredAcl, Znode, parent_of,
 };
-use menagerie_model::{Timestamp, Zxid, backups::past::ChangeSeries};
+use menagerie_model::{
+    Timestamp, Zxid,
+    backups::past::{ChangeKind, ChangeSeries},
+    znodes::ZnodePath,
+};
 
 use crate::{
     Error, Point,
     point::{acl_budget, read_znodes},
-    series::SeriesFinder,
+    series::{SeriesList, kind_of},
 };
 
 const MAX_EXCERPT_BYTES: usize = 4 << 10;
 const MAX_CHILDREN: usize = 200;
 const MAX_WRITES: usize = 50;
-const MAX_SERIES: usize = 10;
+/// So many of the last deletions stay listed, whatever is written after them.
+const MAX_KEPT_DELETIONS: usize = 10;
 
 #[derive(Debug)]
 pub struct Past {
@@ -26,12 +31,14 @@ pub struct Past {
     /// The first names, in order.
     pub children: Vec<String>,
     pub child_count: u64,
-    /// The last writes, oldest first.
+    /// The last writes of the wanted kind and the last deletions among them, oldest first.
     pub writes: Vec<PastWrite>,
-    /// Whether there were more writes since the backup.
-    pub has_earlier_writes: bool,
-    /// The series of changes to the znode and those below it that began last, oldest first.
+    /// The time from which those are complete, if there were more since the backup.
+    pub complete_from: Option<Timestamp>,
+    /// The series of changes to the znode and those below it, as a [`SeriesList`] orders them.
     pub series: Vec<ChangeSeries>,
+    /// The earliest point that the backup's own logs lead to, if any before their end.
+    pub earliest: Option<Zxid>,
 }
 
 /// The start of a znode's data.
@@ -68,6 +75,8 @@ pub struct PastWrite {
     /// If the write is a deletion, the last transaction at which the subtree was whole. A recursive
     /// delete removes its root last.
     pub whole_at: Option<Zxid>,
+    /// Whether the znode has been deleted by this write or a later one, listed or not.
+    pub is_of_deleted: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -117,14 +126,6 @@ impl Edit {
         }
     }
 
-    fn extend(&mut self, later: Self) {
-        *self = Self {
-            is_deleted: later.is_deleted,
-            data: later.data.or(self.data.take()),
-            acl: later.acl.or(self.acl.take()),
-        };
-    }
-
     fn apply_to(self, before: Option<&Version>) -> Option<Version> {
         if self.is_deleted {
             return None;
@@ -135,6 +136,70 @@ impl Edit {
             acl: self.acl.or_else(|| before.map(|before| before.acl.clone())).unwrap_or_default(),
         })
     }
+}
+
+/// The writes to the wanted znode that are listed, and what the others have set.
+#[derive(Default)]
+struct WriteList {
+    listed: VecDeque<Listed>,
+    /// The writes after the last listed one.
+    unlisted: Option<Edit>,
+    complete_from: Option<Timestamp>,
+}
+
+struct Listed {
+    /// The writes between the listed one before it and this one.
+    unlisted: Option<Edit>,
+    write: PastWrite,
+    edit: Edit,
+}
+
+impl WriteList {
+    fn add(&mut self, mut edit: Edit, write: Option<PastWrite>) {
+        if edit.is_deleted {
+            self.listed.iter_mut().for_each(|listed| listed.write.is_of_deleted = true);
+        }
+        let Some(write) = write else {
+            self.unlisted = merge([self.unlisted.take(), Some(edit)]);
+            return;
+        };
+        edit.share_acl(self.listed.iter().map(|listed| &listed.edit));
+        self.listed.push_back(Listed { unlisted: self.unlisted.take(), write, edit });
+        if self.listed.len() <= MAX_WRITES {
+            return;
+        }
+        let deletions = self.listed.iter().filter(|listed| listed.edit.is_deleted).count();
+        let may_go = |listed: &Listed| !listed.edit.is_deleted || deletions > MAX_KEPT_DELETIONS;
+        let index = self.listed.iter().position(may_go).unwrap_or(0);
+        if let Some(dropped) = self.listed.remove(index)
+            && let Some(next) = self.listed.get_mut(index)
+        {
+            next.unlisted = merge([dropped.unlisted, Some(dropped.edit), next.unlisted.take()]);
+            self.complete_from = self.complete_from.max(Some(next.write.at));
+        }
+    }
+
+    /// Gives each write its versions. `current` is the one in the snapshot.
+    fn into_writes(self, mut current: Option<Version>) -> Vec<PastWrite> {
+        let mut writes = Vec::new();
+        for Listed { unlisted, write, edit } in self.listed {
+            if let Some(unlisted) = unlisted {
+                current = unlisted.apply_to(current.as_ref());
+            }
+            let after = edit.apply_to(current.as_ref());
+            let before = std::mem::replace(&mut current, after.clone());
+            writes.push(PastWrite { before, after, ..write });
+        }
+        writes
+    }
+}
+
+fn merge<const N: usize>(edits: [Option<Edit>; N]) -> Option<Edit> {
+    edits.into_iter().flatten().reduce(|earlier, later| Edit {
+        is_deleted: later.is_deleted,
+        data: later.data.or(earlier.data),
+        acl: later.acl.or(earlier.acl),
+    })
 }
 
 /// The wanted znode and its children, as they turn up.
@@ -161,21 +226,15 @@ impl Family {
 }
 
 impl Point<'_> {
-    pub fn read_past(&self, wanted: &str) -> Result<Past, Error> {
+    /// Lists only the writes and series of one `kind`, if that is given.
+    pub fn read_past(&self, path: &ZnodePath, kind: Option<ChangeKind>) -> Result<Past, Error> {
+        let wanted = path.as_str();
         let keeps = |path: &str| path == wanted || parent_of(path) == wanted;
         let mut overlay = Overlay::<Excerpt>::default();
-        // The writes that aren't listed. The snapshot is too fuzzy to tell what came before those
-        // within the backup.
-        let mut earlier = Edit::default();
-        let mut listed: VecDeque<(PastWrite, Edit)> = VecDeque::new();
-        let mut has_earlier_writes = false;
-        let mut finder = SeriesFinder::new();
-        let mut series = Vec::new();
-        let subtree = |path: &str| is_within(path, wanted).then_some(());
+        let mut writes = WriteList::default();
+        let mut series = SeriesList::new(path, kind);
         let reached = self.read_logs(|mut logged| {
-            finder.add(&logged.transaction, logged.previous, subtree, |extended, _| {
-                keep_recent(&mut series, extended)
-            });
+            series.add(logged.previous, &logged.transaction);
             let transaction = &mut logged.transaction;
             // Of the children, only the names are needed.
             for change in &mut transaction.changes {
@@ -186,38 +245,22 @@ impl Point<'_> {
                     *data = None;
                 }
             }
-            for mut edit in
-                transaction.changes.iter().filter_map(|change| Edit::from_change(change, wanted))
-            {
-                if logged.is_after_backup {
-                    edit.share_acl(listed.iter().map(|(_, edit)| edit));
-                    let session = transaction.session;
-                    let whole_at = if edit.is_deleted {
-                        Some(finder.before_deletions(session, ()).unwrap_or(logged.previous))
-                    } else {
-                        None
-                    };
-                    let at = Timestamp::from_ms(transaction.time_ms);
-                    listed.push_back((
-                        PastWrite {
-                            zxid: transaction.zxid,
-                            at,
-                            session,
-                            before: None,
-                            after: None,
-                            whole_at,
-                        },
-                        edit,
-                    ));
-                } else {
-                    earlier.extend(edit);
-                }
-                if listed.len() > MAX_WRITES
-                    && let Some((_, oldest)) = listed.pop_front()
-                {
-                    earlier.extend(oldest);
-                    has_earlier_writes = true;
-                }
+            for change in &transaction.changes {
+                let Some(edit) = Edit::from_change(change, wanted) else { continue };
+                // The snapshot is too fuzzy to tell what came before the writes within the backup.
+                let is_listed =
+                    logged.is_after_backup && kind.is_none_or(|kind| kind_of(change) == Some(kind));
+                let whole_at = series.before_deletions(transaction.session);
+                let write = PastWrite {
+                    zxid: transaction.zxid,
+                    at: Timestamp::from_ms(transaction.time_ms),
+                    session: transaction.session,
+                    before: None,
+                    after: None,
+                    whole_at: edit.is_deleted.then(|| whole_at.unwrap_or(logged.previous)),
+                    is_of_deleted: edit.is_deleted,
+                };
+                writes.add(edit, is_listed.then_some(write));
             }
             logged.apply_within_limit(&mut overlay, keeps)
         })?;
@@ -239,46 +282,25 @@ impl Point<'_> {
             }
             Ok(())
         };
-        self.with_snapshot(|name, content| {
+        let snapshot = self.with_snapshot(|name, content| {
             read_znodes(
                 name,
                 SnapshotReader::with_acls(content, max_acl_bytes, |_| {}),
-                reached.zxid,
+                &reached,
                 &mut visit,
             )
         })?;
         overlay.into_created().for_each(|(path, created)| family.add(wanted, &path, created));
 
-        let mut current = earlier.apply_to(in_snapshot.as_ref());
-        let mut writes = Vec::new();
-        for (write, edit) in listed {
-            let after = edit.apply_to(current.as_ref());
-            let before = std::mem::replace(&mut current, after.clone());
-            writes.push(PastWrite { before, after, ..write });
-        }
         Ok(Past {
             zxid: reached.zxid,
             znode: family.znode,
             children: family.children.into_iter().collect(),
             child_count: family.child_count,
-            writes,
-            has_earlier_writes,
-            series,
+            complete_from: writes.complete_from,
+            writes: writes.into_writes(in_snapshot),
+            series: series.finish(),
+            earliest: snapshot.end,
         })
-    }
-}
-
-fn is_within(path: &str, root: &str) -> bool {
-    let Some(rest) = path.strip_prefix(root) else { return false };
-    root == "/" || rest.is_empty() || rest.starts_with('/')
-}
-
-/// Adds a series that has begun, or updates one that is still listed.
-fn keep_recent(recent: &mut Vec<ChangeSeries>, series: &ChangeSeries) {
-    if series.changes == 1 {
-        recent.push(series.clone());
-        recent.drain(..recent.len().saturating_sub(MAX_SERIES));
-    } else if let Some(listed) = recent.iter_mut().find(|listed| listed.before == series.before) {
-        listed.clone_from(series);
     }
 }

@@ -51,7 +51,7 @@ impl Point<'_> {
         let max_acl_bytes = acl_budget(&merger.held);
         self.with_snapshot(|name, content| {
             let reader = SnapshotReader::<StoredAcl>::with_acls(content, max_acl_bytes, |_| {});
-            read_znodes(name, reader, reached.zxid, |path, znode| {
+            read_znodes(name, reader, &reached, |path, znode| {
                 if keeps(path)
                     && let Some(merged) = merger.merge(path, znode)?
                 {

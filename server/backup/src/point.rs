@@ -82,12 +82,16 @@ pub struct Reached {
     pub at: Option<Timestamp>,
     /// The digest that the leader logged with it.
     pub digest: Option<u64>,
+    /// Whether the backup itself has later transactions.
+    is_within_backup: bool,
 }
 
 /// The parts of a snapshot beside its znodes.
 pub struct SnapshotFacts {
     pub sessions: Vec<(SessionId, i32)>,
     pub digest: Option<(Zxid, u64)>,
+    /// The earliest point that it leads to, if it says when it was finished.
+    pub end: Option<Zxid>,
 }
 
 impl Point<'_> {
@@ -104,7 +108,7 @@ impl Point<'_> {
         let reached = self.read_logs(|logged| logged.apply_within_limit(&mut overlay, &keeps))?;
         self.read_tree(
             overlay,
-            reached.zxid,
+            &reached,
             &keeps,
             &mut visit,
             |_, _| {},
@@ -167,8 +171,13 @@ impl Point<'_> {
             }
         }
         let reached = replay.reached.as_ref().map_or(backup.after, |reached| reached.zxid);
+        let is_within_backup = replay.reached.as_ref().is_some_and(|last| last.is_within_backup);
         match self.until {
             Until::Zxid(needed) if needed < reached => return Err(Error::TooEarly(reached)),
+            // Nothing shows that the snapshot was begun before that time.
+            Until::Time(_) if is_within_backup && reached == backup.after => {
+                return Err(Error::TooEarly(reached));
+            }
             Until::Zxid(needed) if needed > reached => {
                 return Err(Error::EndsEarly { reached, needed });
             }
@@ -187,7 +196,7 @@ impl Point<'_> {
     pub(crate) fn read_tree<D: Retained + Send, A: RetainedAcl + Send, S: Send>(
         &self,
         mut overlay: Overlay<D, A>,
-        reached: Zxid,
+        reached: &Reached,
         keeps: impl Fn(&str) -> bool + Sync,
         state: &mut S,
         inspect_acl: fn(&mut S, &StoredAcl),
@@ -233,7 +242,7 @@ pub fn acl_budget<D: Retained, A: RetainedAcl>(overlay: &Overlay<D, A>) -> usize
 pub fn read_znodes<A: RetainedAcl>(
     name: &str,
     reader: Result<SnapshotReader<'_, A>, menagerie_datadir::Error>,
-    reached: Zxid,
+    reached: &Reached,
     mut visit: impl FnMut(&str, Znode<Option<Vec<u8>>, A>) -> Result<(), Error>,
 ) -> Result<SnapshotFacts, Error> {
     let damaged = |error| Error::in_file(name, error);
@@ -244,10 +253,16 @@ pub fn read_znodes<A: RetainedAcl>(
     }
     // The start of an epoch is no transaction.
     let needed = reader.newest_zxid();
-    if needed > reached && needed.counter() > 0 {
-        return Err(Error::EndsEarly { reached, needed });
+    let is_later = needed > reached.zxid && needed.counter() > 0;
+    // Not every transaction leaves a zxid in a snapshot.
+    if reached.is_within_backup && (is_later || !reader.is_end_known()) {
+        return Err(Error::TooEarly(needed));
     }
-    Ok(SnapshotFacts { sessions: reader.sessions().to_vec(), digest: reader.digest() })
+    if is_later {
+        return Err(Error::EndsEarly { reached: reached.zxid, needed });
+    }
+    let end = reader.is_end_known().then_some(needed);
+    Ok(SnapshotFacts { sessions: reader.sessions().to_vec(), digest: reader.digest(), end })
 }
 
 impl Logged {
@@ -295,8 +310,10 @@ struct Replay<F> {
 impl<F: FnMut(Logged) -> Result<(), Error>> Replay<F> {
     fn read_entry(&mut self, entry: container::Entry<'_>) -> Result<ControlFlow<()>, Error> {
         let after = entry.manifest.after;
-        let reached =
-            self.reached.get_or_insert(Reached { zxid: after, at: None, digest: None }).zxid;
+        let reached = self
+            .reached
+            .get_or_insert(Reached { zxid: after, at: None, digest: None, is_within_backup: false })
+            .zxid;
         if reached < after {
             return Err(Error::Gap { after: reached, before: after });
         }
@@ -323,16 +340,19 @@ impl<F: FnMut(Logged) -> Result<(), Error>> Replay<F> {
             }
             self.has_stopped = self.until.leaves_out(zxid, at);
             if self.has_stopped {
-                // The snapshot may have any of the backup's transactions, and not every one leaves
-                // a zxid in it.
-                return if self.is_after_backup { Ok(()) } else { Err(Error::TooEarly(zxid)) };
+                reached.is_within_backup = !self.is_after_backup;
+                return Ok(());
             }
             if !follows(reached.zxid, zxid) {
                 return Err(Error::Gap { after: reached.zxid, before: zxid });
             }
             let previous = reached.zxid;
-            *reached =
-                Reached { zxid, at: Some(at), digest: transaction.digest_after(reached.digest) };
+            *reached = Reached {
+                zxid,
+                at: Some(at),
+                digest: transaction.digest_after(reached.digest),
+                is_within_backup: false,
+            };
             (self.visit)(Logged { transaction, previous, is_after_backup: self.is_after_backup })?;
         }
         Ok(())

@@ -82,7 +82,7 @@ impl Point<'_> {
             let keeps = |path: &str| is_within(&range, path);
             let snapshot = self.read_tree(
                 overlay,
-                reached.zxid,
+                &reached,
                 keeps,
                 visitor,
                 Visitor::<D>::acl,

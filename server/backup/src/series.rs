@@ -10,14 +10,19 @@ use std::{
 
 use menagerie_datadir::{Change, Lifetime, SessionId, Transaction};
 use menagerie_model::{
-    Timestamp, Zxid, actions::restore::LastWrite, backups::past::ChangeSeries,
+    Timestamp, Zxid,
+    actions::restore::LastWrite,
+    backups::past::{ChangeKind, ChangeSeries},
     ensemble::client::format_session_id,
+    znodes::{ZnodePath, is_sequential},
 };
 
 use crate::{Error, Keys, Open, Until, replay::hash, segment::read_transactions};
 
 /// A longer pause ends a series.
 const MAX_PAUSE_MS: i64 = 2_000;
+/// How many deletions a list has, and how many of the latest series.
+const MAX_LISTED: usize = 10;
 /// Beyond this many, series that have ended are dropped.
 const MIN_SWEPT_SERIES: usize = 1_024;
 /// Beyond this many, the deletion of an ephemeral znode can be taken for a change.
@@ -26,6 +31,8 @@ const MAX_EPHEMERALS: usize = 1 << 20;
 /// One series, as far as it has been read.
 struct Series {
     found: ChangeSeries,
+    /// Its deletions outside of queues.
+    named_deletes: u64,
     first_path: u64,
     has_several_paths: bool,
     /// The last transaction before the deletions that the series ends with, if it ends with any.
@@ -36,13 +43,20 @@ impl Series {
     fn begin(session: SessionId, before: Zxid, at: Timestamp, path: &str) -> Self {
         let found = ChangeSeries {
             session: format_session_id(session.0.cast_signed()),
+            path: ZnodePath::parse(path).unwrap_or_else(|_| ZnodePath::root()),
             before,
             began_at: at,
             ended_at: at,
             changes: 0,
             deletes: 0,
         };
-        Self { found, first_path: hash(path), has_several_paths: false, before_deletions: None }
+        Self {
+            found,
+            named_deletes: 0,
+            first_path: hash(path),
+            has_several_paths: false,
+            before_deletions: None,
+        }
     }
 
     fn has_ended(&self, now: Timestamp) -> bool {
@@ -51,33 +65,42 @@ impl Series {
 }
 
 /// Follows the series of each session below each root of type `K`.
-pub struct SeriesFinder<K> {
+struct SeriesFinder<K> {
     open: HashMap<(SessionId, K), Series>,
     /// The hashes of their paths. Locks and registrations come and go all the time, and no restore
     /// keeps them.
     ephemerals: HashSet<u64>,
     sweep_at: usize,
+    /// Changes of other kinds are passed over.
+    only: Option<ChangeKind>,
 }
 
 impl<K: Eq + Hash> SeriesFinder<K> {
-    pub fn new() -> Self {
-        Self { open: HashMap::new(), ephemerals: HashSet::new(), sweep_at: MIN_SWEPT_SERIES }
+    fn new() -> Self {
+        Self {
+            open: HashMap::new(),
+            ephemerals: HashSet::new(),
+            sweep_at: MIN_SWEPT_SERIES,
+            only: None,
+        }
     }
 
     /// Adds the changes to the paths that have a root. Passes each series that they begin or extend
-    /// to `visit`, with whether it has changed more than one znode.
-    pub fn add(
+    /// to `visit`.
+    fn add(
         &mut self,
         transaction: &Transaction,
         previous: Zxid,
         root_of: impl Fn(&str) -> Option<K>,
-        mut visit: impl FnMut(&ChangeSeries, bool),
+        mut visit: impl FnMut(&Series),
     ) {
         let at = Timestamp::from_ms(transaction.time_ms);
         for change in &transaction.changes {
-            let Some(path) = self.lasting_path(change) else { continue };
+            let Some((path, kind)) = self.lasting_path(change).zip(kind_of(change)) else {
+                continue;
+            };
             // Session 0 is the server, which removes containers and TTL znodes.
-            if transaction.session.0 == 0 {
+            if transaction.session.0 == 0 || self.only.is_some_and(|only| only != kind) {
                 continue;
             }
             let Some(root) = root_of(path) else { continue };
@@ -88,25 +111,26 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             }
             series.found.ended_at = at;
             series.found.changes += 1;
-            let is_deletion = matches!(change, Change::Delete { .. });
+            while !series.found.path.contains_str(path)
+                && let Some(parent) = series.found.path.parent()
+            {
+                series.found.path = parent;
+            }
+            let is_deletion = kind == ChangeKind::Delete;
             series.found.deletes += u64::from(is_deletion);
+            series.named_deletes += u64::from(is_deletion && !path.split('/').any(is_sequential));
             if is_deletion {
                 series.before_deletions.get_or_insert(previous);
             } else {
                 series.before_deletions = None;
             }
             series.has_several_paths |= series.first_path != hash(path);
-            visit(&series.found, series.has_several_paths);
+            visit(series);
         }
         if self.open.len() >= self.sweep_at {
             self.open.retain(|_, series| !series.has_ended(at));
             self.sweep_at = MIN_SWEPT_SERIES.max(2 * self.open.len());
         }
-    }
-
-    /// Returns the last transaction before the deletions that a session has just made below `root`.
-    pub fn before_deletions(&self, session: SessionId, root: K) -> Option<Zxid> {
-        self.open.get(&(session, root))?.before_deletions
     }
 
     /// Returns the path that a change writes, unless its znode is known to be ephemeral.
@@ -135,6 +159,65 @@ impl<K: Eq + Hash> SeriesFinder<K> {
             }
             _ => None,
         }
+    }
+}
+
+pub const fn kind_of(change: &Change) -> Option<ChangeKind> {
+    match change {
+        Change::Delete { .. } | Change::CloseSession { .. } => Some(ChangeKind::Delete),
+        Change::Create { .. } => Some(ChangeKind::Create),
+        Change::SetData { .. } => Some(ChangeKind::Data),
+        Change::SetAcl { .. } => Some(ChangeKind::Acl),
+        _ => None,
+    }
+}
+
+/// Lists the series at and below one znode: the largest deletions, and then the latest others. No
+/// number of heartbeats, or of a queue's deletes, displaces an accident.
+pub struct SeriesList<'a> {
+    root: &'a ZnodePath,
+    finder: SeriesFinder<()>,
+    deletions: Vec<(u64, ChangeSeries)>,
+    latest: Vec<ChangeSeries>,
+}
+
+impl<'a> SeriesList<'a> {
+    /// With a `kind`, the series have only such changes.
+    pub fn new(root: &'a ZnodePath, kind: Option<ChangeKind>) -> Self {
+        let finder = SeriesFinder { only: kind, ..SeriesFinder::new() };
+        Self { root, finder, deletions: Vec::new(), latest: Vec::new() }
+    }
+
+    /// Takes the next transaction, and the zxid before it.
+    pub fn add(&mut self, previous: Zxid, transaction: &Transaction) {
+        let Self { root, finder, deletions, latest } = self;
+        let subtree = |path: &str| root.contains_str(path).then_some(());
+        finder.add(transaction, previous, subtree, |Series { found, named_deletes, .. }| {
+            if found.deletes > 0 {
+                deletions.retain(|(_, listed)| listed.before != found.before);
+                let weight = (*named_deletes, found.deletes);
+                let rank =
+                    deletions.partition_point(|(named, other)| (*named, other.deletes) > weight);
+                deletions.insert(rank, (*named_deletes, found.clone()));
+                deletions.truncate(MAX_LISTED);
+            }
+            latest.retain(|listed| listed.before != found.before);
+            latest.insert(0, found.clone());
+            latest.truncate(MAX_LISTED);
+        });
+    }
+
+    /// Returns the last transaction before the deletions that a session has just made.
+    pub(crate) fn before_deletions(&self, session: SessionId) -> Option<Zxid> {
+        self.finder.open.get(&(session, ()))?.before_deletions
+    }
+
+    pub fn finish(mut self) -> Vec<ChangeSeries> {
+        let mut all: Vec<ChangeSeries> =
+            self.deletions.into_iter().map(|(_, series)| series).collect();
+        self.latest.retain(|series| !all.contains(series));
+        all.extend(self.latest);
+        all
     }
 }
 
@@ -177,8 +260,9 @@ pub fn read_surroundings(
             None => surroundings.last = Some(LastWrite { zxid: transaction.zxid, at: Some(at) }),
             Some(_) => surroundings.has_earlier_times |= !is_left_out,
         }
-        finder.add(&transaction, previous, top_level, |series, has_several_paths| {
-            let is_divided = has_several_paths && cut.is_some_and(|cut| series.before < cut);
+        finder.add(&transaction, previous, top_level, |series| {
+            let Series { found: series, has_several_paths, .. } = series;
+            let is_divided = *has_several_paths && cut.is_some_and(|cut| series.before < cut);
             let is_heaviest =
                 surroundings.divided.as_ref().is_none_or(|other| outweighs(series, other));
             if is_divided && is_heaviest {
@@ -195,6 +279,30 @@ pub fn read_surroundings(
         .zip(first_at)
         .is_some_and(|(series, first)| series.began_at.ms() - first.ms() <= MAX_PAUSE_MS);
     Ok(surroundings)
+}
+
+/// Returns the session that has deleted the most znodes at and below `root`, with their number.
+/// Those of queues and locks don't count.
+pub fn find_main_deleter(
+    segments: &[Open<'_>],
+    keys: &Keys,
+    root: &ZnodePath,
+) -> Result<Option<(SessionId, u64)>, Error> {
+    let mut deletes: HashMap<SessionId, u64> = HashMap::new();
+    for open in segments {
+        read_transactions(open, keys, |_, transaction| {
+            for change in &transaction.changes {
+                if let Change::Delete { path } = change
+                    && transaction.session.0 != 0
+                    && root.contains_str(path)
+                    && !path.split('/').any(is_sequential)
+                {
+                    *deletes.entry(transaction.session).or_default() += 1;
+                }
+            }
+        })?;
+    }
+    Ok(deletes.into_iter().max_by_key(|(_, count)| *count))
 }
 
 fn top_level(path: &str) -> Option<u64> {

@@ -14,6 +14,7 @@ use menagerie_wire::{BackupMode, ExactBackup, JobState};
 use serde_json::json;
 
 use self::table::{backups, comparison, describe_mode, history, ranges};
+pub(crate) use self::unpack::parse_until;
 use crate::{
     Failure, Output,
     client::{ApiClient, Reply},
@@ -62,6 +63,9 @@ pub enum Backups {
         /// A backup's time, or one that the logs cover. Without it, the latest.
         #[arg(long, value_name = "TIME")]
         at: Option<String>,
+        /// List only one kind of change.
+        #[arg(long, value_parser = ["delete", "create", "data", "acl"])]
+        kind: Option<String>,
     },
     /// Compare a subtree as it was with the live one.
     Compare {
@@ -164,14 +168,15 @@ impl Backups {
                     .await?;
                 await_backup(client, output, ensemble, started).await
             }
-            Self::History { ensemble, path, at } => {
-                let query = past_query(path, at.as_deref());
+            Self::History { ensemble, path, at, kind } => {
+                let mut query = past_query(path, at.as_deref()).to_vec();
+                query.extend(kind.as_deref().map(|kind| ("kind", kind)));
                 show(
                     output,
                     &client
                         .get(&ensemble_path(ensemble, &["exact-backup", "znode"])?, &query)
                         .await?,
-                    history,
+                    |znode| history(ensemble, znode),
                 )
             }
             Self::Compare { ensemble, path, at } => {

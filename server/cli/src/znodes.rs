@@ -3,6 +3,7 @@
 mod change;
 mod clear;
 mod data_dir;
+mod deletions;
 mod export;
 mod folder;
 mod import;
@@ -197,8 +198,20 @@ pub enum ZnodeCommand {
         /// Confirm what an import of ZooKeeper's own files would lose. --dry-run shows that.
         #[arg(long)]
         accept_losses: bool,
+        /// Read ZooKeeper's data folder only up to this time, or up to and including this zxid.
+        #[arg(long, value_name = "TIME|ZXID")]
+        until: Option<String>,
         #[command(flatten)]
         options: ImportArgs,
+    },
+    /// List the largest and the latest deletions in the logs of ZooKeeper's data folder. Needs no
+    /// server.
+    Deletions {
+        /// A `version-2` folder, or a folder above those of `dataDir` and `dataLogDir`.
+        folder: PathBuf,
+        /// Only those at and below this znode.
+        #[arg(default_value = "/")]
+        path: String,
     },
     /// Copy a znode and everything below it to another ensemble. Existing znodes are left unchanged
     /// unless --replace is given.

@@ -6,6 +6,7 @@ use std::{
     fmt,
     fs::{self, File},
     io::{self, Read},
+    ops::ControlFlow,
     path::{Path, PathBuf},
 };
 
@@ -61,6 +62,7 @@ pub struct Replayed {
     /// The digest that the leader logged with that transaction.
     digest: Option<u64>,
     spans_epochs: bool,
+    is_snapshot_end_known: bool,
 }
 
 impl Replayed {
@@ -75,6 +77,7 @@ impl Replayed {
             warnings: Vec::new(),
             digest: None,
             spans_epochs: false,
+            is_snapshot_end_known: reader.is_end_known(),
         })
     }
 
@@ -108,12 +111,18 @@ pub enum Warning {
     /// A log ends within a transaction. The server can't have acknowledged that one, unless it is
     /// the copy that is incomplete.
     LogUnfinished { path: PathBuf, offset: u64 },
+    /// The replay has stopped early, and the snapshot doesn't say when it was finished.
+    SnapshotMayBeLater,
 }
 
 impl fmt::Display for Warning {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::SnapshotSkipped(error) => write!(f, "used an older snapshot: {error}"),
+            Self::SnapshotMayBeLater => f.write_str(
+                "the snapshot doesn't say when it was finished, so it may lack znodes that were \
+                 deleted later",
+            ),
             Self::LogUnfinished { path, offset } => {
                 write!(
                     f,
@@ -216,7 +225,7 @@ impl DataDir {
             return Err(LoadError::NoLogs);
         }
         let damage = match Replayed::from_snapshot(newest) {
-            Ok(base) => return self.read_logs(base, *newest_start, visit),
+            Ok(base) => return self.read_logs(base, *newest_start, None, visit),
             Err(damage @ LoadError::Damaged { .. }) => damage,
             Err(error) => return Err(error),
         };
@@ -225,8 +234,8 @@ impl DataDir {
             .iter()
             .rev()
             .find_map(|(start, path)| Some((Replayed::from_snapshot(path).ok()?, *start)));
-        match fallback.map(|(base, start)| self.read_logs(base, start, visit)) {
-            Some(Ok(mut replayed)) if has_reached(replayed.zxid, *newest_start) => {
+        match fallback.map(|(base, start)| self.read_logs(base, start, None, visit)) {
+            Some(Ok(mut replayed)) if replayed.zxid.has_reached(*newest_start) => {
                 replayed.warnings.push(Warning::SnapshotSkipped(damage));
                 Ok(replayed)
             }
@@ -235,11 +244,75 @@ impl DataDir {
         }
     }
 
+    /// Works like [`Self::replay`], but stops after the transaction `until`. Chooses the newest
+    /// snapshot that was finished by then.
+    pub fn replay_until(
+        &self,
+        until: Zxid,
+        visit: impl FnMut(Transaction) -> io::Result<()>,
+    ) -> Result<Replayed, LoadError> {
+        for (start, path) in self.snapshots.iter().rev().filter(|(start, _)| *start <= until) {
+            let base = match Replayed::from_snapshot(path) {
+                Ok(base) if until.has_reached(base.zxid) => base,
+                Ok(_) | Err(LoadError::Damaged { .. }) => continue,
+                Err(error) => return Err(error),
+            };
+            let mut replayed = self.read_logs(base, *start, Some(until), visit)?;
+            if replayed.zxid != until {
+                return Err(LoadError::NoSuchTransaction { until, reached: replayed.zxid });
+            }
+            if !replayed.is_snapshot_end_known {
+                replayed.warnings.push(Warning::SnapshotMayBeLater);
+            }
+            return Ok(replayed);
+        }
+        Err(LoadError::TooEarly)
+    }
+
+    /// Visits the transactions of all logs, each once and in order, with the one before it. Of the
+    /// first, and after a gap, that is only a guess.
+    pub fn visit_logs(
+        &self,
+        mut visit: impl FnMut(Zxid, &Transaction) -> ControlFlow<()>,
+    ) -> Result<(), LoadError> {
+        let mut reached: Option<Zxid> = None;
+        for (_, path) in &self.logs {
+            for result in read_log(open(path)?) {
+                let transaction = match result {
+                    Ok(transaction) if Some(transaction.zxid) > reached => transaction,
+                    Ok(_) | Err(Error { kind: ErrorKind::Truncated, .. }) => continue,
+                    Err(error) => return Err(damaged(path)(error)),
+                };
+                let previous = reached.filter(|reached| follows(*reached, transaction.zxid));
+                reached = Some(transaction.zxid);
+                let guess = Zxid(transaction.zxid.0.saturating_sub(1));
+                if visit(previous.unwrap_or(guess), &transaction).is_break() {
+                    return Ok(());
+                }
+            }
+        }
+        if reached.is_some() { Ok(()) } else { Err(LoadError::NoLogs) }
+    }
+
+    /// Returns the last transaction before the first that has this time or a later one.
+    pub fn find_zxid_before(&self, time_ms: i64) -> Result<Zxid, LoadError> {
+        let mut last = None;
+        self.visit_logs(|_, transaction| {
+            if transaction.time_ms >= time_ms {
+                return ControlFlow::Break(());
+            }
+            last = Some(transaction.zxid);
+            ControlFlow::Continue(())
+        })?;
+        last.ok_or(LoadError::TooEarly)
+    }
+
     /// Visits the transactions after `start`, at which the snapshot was begun.
     fn read_logs(
         &self,
         base: Replayed,
         start: Zxid,
+        until: Option<Zxid>,
         mut visit: impl FnMut(Transaction) -> io::Result<()>,
     ) -> Result<Replayed, LoadError> {
         let needed = base.zxid;
@@ -250,9 +323,13 @@ impl DataDir {
             .iter()
             .rposition(|(zxid, _)| zxid.0 <= start.0.saturating_add(1))
             .unwrap_or(0);
-        for (_, path) in &self.logs[first..] {
+        'logs: for (_, path) in &self.logs[first..] {
             for result in read_log(open(path)?) {
                 match result {
+                    _ if until == Some(replayed.zxid) => break 'logs,
+                    Ok(transaction) if until.is_some_and(|until| transaction.zxid > until) => {
+                        break 'logs;
+                    }
                     Ok(transaction) if transaction.zxid <= replayed.zxid => {}
                     Ok(transaction) if follows(replayed.zxid, transaction.zxid) => {
                         replayed.zxid = transaction.zxid;
@@ -276,7 +353,7 @@ impl DataDir {
                 }
             }
         }
-        if !has_reached(replayed.zxid, needed) {
+        if !replayed.zxid.has_reached(needed) {
             return Err(LoadError::LogsEndEarly {
                 snapshot: replayed.snapshot,
                 reached: replayed.zxid,
@@ -318,12 +395,6 @@ fn has_magic(path: &Path, magic: [u8; 4]) -> bool {
 /// with any of them.
 pub const fn follows(previous: Zxid, next: Zxid) -> bool {
     next.0 - 1 == previous.0 || next.epoch() > previous.epoch() && next.counter() == 1
-}
-
-/// Returns whether `zxid` is as far as `needed`. No transaction has an epoch's first zxid, so the
-/// previous epoch reaches that.
-pub const fn has_reached(zxid: Zxid, needed: Zxid) -> bool {
-    zxid.0 >= needed.0 || needed.counter() == 0 && zxid.epoch() + 1 == needed.epoch()
 }
 
 pub(crate) fn open(path: &Path) -> Result<File, LoadError> {

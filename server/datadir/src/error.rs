@@ -65,6 +65,10 @@ pub enum LoadError {
         "the tree lacks the logged digest, so the end of an epoch is probably missing from the logs"
     )]
     DigestDiffers,
+    #[error("every snapshot is later than that point")]
+    TooEarly,
+    #[error("the logs have no transaction {until}; the last one before it is {reached}")]
+    NoSuchTransaction { until: Zxid, reached: Zxid },
     #[error("the temporary file failed: {0}")]
     TempFile(io::Error),
 }

@@ -30,7 +30,7 @@ mod tree;
 mod znode;
 
 pub use acl::{RetainedAcl, StoredAcl};
-pub use data_dir::{DataDir, FileName, Replayed, Warning, follows, has_reached, is_snapshot};
+pub use data_dir::{DataDir, FileName, Replayed, Warning, follows, is_snapshot};
 pub use digest::{DataDigest, TreeDigest};
 pub use error::{Error, ErrorKind, LoadError};
 pub use jute::MAX_FIELD_BYTES;

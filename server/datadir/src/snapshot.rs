@@ -35,6 +35,8 @@ pub struct SnapshotReader<'a, A = StoredAcl> {
     acls: Vec<(i64, A)>,
     newest_zxid: Zxid,
     digest: Option<(Zxid, u64)>,
+    /// Whether an ending has said at which transaction the server finished it.
+    has_last_zxid: bool,
     has_ended: bool,
 }
 
@@ -73,7 +75,15 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
             acls.push((id, acl));
         }
         acls.sort_unstable_by_key(|(id, _)| *id);
-        Ok(Self { decoder, sessions, acls, newest_zxid: Zxid(0), digest: None, has_ended: false })
+        Ok(Self {
+            decoder,
+            sessions,
+            acls,
+            newest_zxid: Zxid(0),
+            digest: None,
+            has_last_zxid: false,
+            has_ended: false,
+        })
     }
 
     /// Returns the open sessions, with their timeouts in milliseconds.
@@ -85,6 +95,13 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
     /// replayed at least up to it.
     pub const fn newest_zxid(&self) -> Zxid {
         self.newest_zxid
+    }
+
+    /// Returns whether the snapshot is known to have nothing after [`Self::newest_zxid`], once the
+    /// iterator has ended. A delete may leave no trace, so that takes a digest or ZooKeeper 3.9,
+    /// unless the tree is new.
+    pub const fn is_end_known(&self) -> bool {
+        self.has_last_zxid || self.newest_zxid.0 == 0
     }
 
     /// Returns the server's digest of its tree after a transaction, once the iterator has ended.
@@ -128,6 +145,7 @@ impl<'a, A: RetainedAcl> SnapshotReader<'a, A> {
             }
             let zxid = self.decoder.zxid()?;
             self.newest_zxid = self.newest_zxid.max(zxid);
+            self.has_last_zxid = true;
             let start = self.decoder.offset;
             let expected = self.decoder.checksum();
             // This is the digest's version, or the upper half of a checksum, which is zero.

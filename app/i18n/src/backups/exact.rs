@@ -6,7 +6,7 @@ use menagerie_model::{
     actions::restore::LastWrite,
     backups::{
         exact::{BackupCause, ExactBackup},
-        past::ChangeSeries,
+        past::{ChangeKind, ChangeSeries},
     },
 };
 use menagerie_view::backups::past::{PastComparison, PastData, PastWrite};
@@ -43,6 +43,9 @@ pub struct ExactBackupMessages {
     pub past_title: &'static str,
     pub path: &'static str,
     pub past_time_hint: &'static str,
+    pub kind: &'static str,
+    /// `None` stands for all kinds.
+    pub change_kind: fn(Option<ChangeKind>) -> &'static str,
     pub show: &'static str,
     pub absent: &'static str,
     pub data: fn(&PastData) -> String,

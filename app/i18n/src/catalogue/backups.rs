@@ -290,6 +290,15 @@ pub fn blocker(blocker: BackupBlocker) -> (String, String) {
             text!("Another backup or restore is running.", "另一个备份或恢复正在进行。"),
             text!("Wait until it has finished.", "请等待其完成。"),
         ),
+        BackupBlocker::NoHistory => (
+            text!("This ensemble has no exact backup.", "此集群没有精确备份。"),
+            text!(
+                "A history is read from exact backups and shipped logs, which need pods. Set them \
+                 up under Backups, or read a server's files with menagerie znodes deletions.",
+                "历史记录读取自精确备份和已传送的日志，它们需要 Pod。请在“备份”页进行设置，或用 \
+                 menagerie znodes deletions 读取服务器的文件。"
+            ),
+        ),
         BackupBlocker::NoBackup => (
             text!("There is no such backup.", "没有这个备份。"),
             text!(

@@ -90,6 +90,11 @@ impl ExactBackup {
         self.is_done() && !self.cause.is_of_stopped_server()
     }
 
+    /// Returns whether it is finished, and was made of files that a user has uploaded.
+    pub fn is_upload(&self) -> bool {
+        self.is_done() && self.cause == BackupCause::Upload
+    }
+
     /// Returns whether its tree lacks the digest that ZooKeeper logged.
     pub fn is_doubtful(&self) -> bool {
         self.matches_digest == Some(false)

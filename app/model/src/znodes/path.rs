@@ -228,6 +228,11 @@ impl fmt::Display for ZnodePath {
     }
 }
 
+/// Returns whether a name ends like that of a sequential znode, as in queues and locks.
+pub fn is_sequential(name: &str) -> bool {
+    name.as_bytes().last_chunk::<10>().is_some_and(|end| end.iter().all(u8::is_ascii_digit))
+}
+
 /// Compares two absolute or two relative paths in walk order: a znode before its children, and
 /// siblings by name.
 pub fn cmp_walk_order(a: &str, b: &str) -> Ordering {

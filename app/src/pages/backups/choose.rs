@@ -18,7 +18,11 @@ use crate::{
 /// Renders the button in the row of a backup or a period.
 pub fn restore_link(page: &BackupsPage, at: Timestamp) -> AnyView {
     let label = messages().backups.restore_title;
-    let href = routes::choose_restore(&page.ensemble, &RestoreChoice::at(at)).to_string();
+    // An earlier time then means one in the upload's own logs.
+    let upload = page.exact.backups.iter().find(|backup| backup.at == at && backup.is_upload());
+    let backup = upload.map(|upload| upload.at.rfc3339()).unwrap_or_default();
+    let choice = RestoreChoice { backup, ..RestoreChoice::at(at) };
+    let href = routes::choose_restore(&page.ensemble, &choice).to_string();
     erased(view! {
         <a class="btn s" href=href aria-label=format!("{label}: {}", at.format_utc())>
             {label}

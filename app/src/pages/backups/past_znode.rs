@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 use menagerie_model::{
-    Timestamp,
-    backups::past::ChangeSeries,
+    Timestamp, VariantArray,
+    backups::past::{ChangeKind, ChangeSeries},
     znodes::{ZnodePath, escape_invisible},
 };
 use menagerie_routes as routes;
@@ -19,7 +19,7 @@ use crate::{
     i18n::messages,
     server_fns,
     state::{subscribe_layout, use_ensemble_name, use_own_query},
-    ui::{Field, Loaded, Panel},
+    ui::{Choice, Field, Loaded, Panel},
 };
 
 #[component]
@@ -34,7 +34,13 @@ pub fn PastZnode() -> impl IntoView {
     subscribe_layout();
     // Outside the loaded part, so that it stays when a time or a path is refused.
     let form = reactive(move || {
-        let PastQuery { path, at, .. } = query.get();
+        let PastQuery { path, at, kind, .. } = query.get();
+        let all = ChangeKind::VARIANTS.iter().copied().map(Some);
+        let to_choice = |kind: Option<ChangeKind>| Choice {
+            value: kind.map(|kind| kind.into_str()).unwrap_or_default().into(),
+            label: (text.change_kind)(kind).into(),
+        };
+        let kinds: Vec<Choice> = [None].into_iter().chain(all).map(to_choice).collect();
         // It also works with portable backups, which have no history.
         let choice = RestoreChoice {
             point: at.clone(),
@@ -57,6 +63,9 @@ pub fn PastZnode() -> impl IntoView {
                             value=ZnodePath::or_root(&path).to_owned()
                         />
                         <Field name="at" label=text.time value=at hint=text.past_time_hint />
+                    </div>
+                    <div class="pair">
+                        <Field name="kind" label=text.kind value=kind choices=kinds />
                     </div>
                     <div class="row">
                         <button class="btn primary">{text.show}</button>
@@ -83,7 +92,8 @@ pub fn PastZnode() -> impl IntoView {
 }
 
 fn link(page: &PastPage, path: &ZnodePath, at: Timestamp) -> String {
-    routes::past_znode(&page.ensemble, &PastQuery::new(path, at)).to_string()
+    let query = PastQuery { kind: page.kind.clone(), ..PastQuery::new(path, at) };
+    routes::past_znode(&page.ensemble, &query).to_string()
 }
 
 fn body(page: &PastPage) -> AnyView {
@@ -100,7 +110,7 @@ fn body(page: &PastPage) -> AnyView {
     let writes = writes(page);
     let series = series(page);
     // Of a deleted znode, people want to know first who has deleted it.
-    let lists = if page.version.is_none() {
+    let lists = if page.version.is_none() && !page.writes.is_empty() {
         vec![Some(writes), series, children]
     } else {
         vec![series, children, Some(writes)]
@@ -256,17 +266,24 @@ fn series_row(page: &PastPage, series: &ChangeSeries) -> AnyView {
         path: page.path.to_string(),
         ..RestoreChoice::default()
     };
-    let restore = routes::choose_restore(&page.ensemble, &choice).to_string();
-    let detail = format!(" · {}", series.began_at.format_utc());
+    let restore = page.restorable.contains(&series.before).then(|| {
+        view! {
+            <a class="btn s" href=routes::choose_restore(&page.ensemble, &choice).to_string()>
+                {text.restore_before}
+            </a>
+        }
+    });
+    let detail = format!(" · {} · ", series.began_at.format_utc());
     erased(view! {
         <li class="row">
             <p>
                 {(text.series)(series, &client_name(page, &series.session))}
                 <span class="dim">{detail}</span>
+                <a class="mono" href=link(page, &series.path, page.at)>
+                    {escape_invisible(series.path.as_str())}
+                </a>
             </p>
-            <a class="btn s" href=restore>
-                {text.restore_before}
-            </a>
+            {restore}
         </li>
     })
 }

@@ -17,6 +17,8 @@ pub struct PastQuery {
     pub path: String,
     /// A backup's time, or one that the logs cover. Empty for the latest.
     pub at: String,
+    /// The only kind of change to list. Empty for all.
+    pub kind: String,
     /// Whether to compare it with the live subtree.
     #[serde(with = "checkbox")]
     pub compare: bool,
@@ -24,7 +26,7 @@ pub struct PastQuery {
 
 impl PastQuery {
     pub fn new(path: &ZnodePath, at: Timestamp) -> Self {
-        Self { path: path.to_string(), at: at.rfc3339(), compare: false }
+        Self { path: path.to_string(), at: at.rfc3339(), ..Self::default() }
     }
 }
 
@@ -68,10 +70,18 @@ pub struct PastPage {
     pub writes_since: Timestamp,
     /// The time to ask for to see earlier writes, if the logs cover it.
     pub earlier: Option<Timestamp>,
-    /// The last series of changes to the subtree, newest first. Only for administrators.
+    /// The largest deletions in the subtree, and then its latest series of changes. Only for
+    /// administrators.
     pub series: Vec<ChangeSeries>,
+    /// Those zxids before the series that can be restored.
+    pub restorable: Vec<Zxid>,
+    /// As in the query.
+    pub kind: String,
     /// The time of the backup that was read.
     pub backup_at: Timestamp,
+    pub is_upload: bool,
+    /// Whether the ensemble can be restored in place.
+    pub is_native: bool,
     /// If the latest time was asked for and logs are shipped, the seconds until the next segment is
     /// due.
     pub next_segment_s: Option<u32>,

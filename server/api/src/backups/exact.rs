@@ -40,6 +40,25 @@ pub struct PastParams {
     at: String,
 }
 
+/// A znode, a time, and the changes to list.
+#[derive(Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct HistoryParams {
+    /// Defaults to the root.
+    #[serde(default)]
+    #[param(nullable = false, example = "/orders/config")]
+    path: String,
+    /// A backup's `at` value, or a time in a restore range. Defaults to the latest.
+    #[serde(default)]
+    #[param(nullable = false, example = "2027-01-01T09:13:58Z")]
+    at: String,
+    /// Lists only one kind of change: `delete`, `create`, `data` or `acl`.
+    #[serde(default)]
+    #[param(nullable = false, example = "delete")]
+    kind: String,
+}
+
 impl From<PastParams> for PastQuery {
     fn from(PastParams { path, at }: PastParams) -> Self {
         Self { path, at, ..Self::default() }
@@ -138,15 +157,16 @@ pub(crate) async fn export(
     path = "/ensembles/{cluster}/{namespace}/{name}/exact-backup/znode",
     tag = "znodes",
     operation_id = "getPastZnode",
-    params(EnsemblePath, PastParams),
+    params(EnsemblePath, HistoryParams),
     responses((status = 200, body = PastZnode))
 )]
 pub(crate) async fn get_past_znode(
     Caller(services, cx): Caller,
     EnsemblePath(name): EnsemblePath,
-    ApiQuery(params): ApiQuery<PastParams>,
+    ApiQuery(HistoryParams { path, at, kind }): ApiQuery<HistoryParams>,
 ) -> Result<Json<PastZnode>, ApiError> {
-    Ok(Json(services.backups().get_past_znode(&cx, &name, &params.into()).await?.into()))
+    let query = PastQuery { path, at, kind, compare: false };
+    Ok(Json(services.backups().get_past_znode(&cx, &name, &query).await?.into()))
 }
 
 /// Compares a subtree as it was with the live one. Only for administrators of the ensemble. It

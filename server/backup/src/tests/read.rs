@@ -6,6 +6,8 @@ use menagerie_datadir::{AclId, Change, Lifetime, SnapshotReader, SnapshotWriter,
 use menagerie_model::znodes::Acl;
 use proptest::{prelude::*, test_runner::RngSeed};
 
+use menagerie_model::{backups::past::ChangeKind, znodes::ZnodePath};
+
 use super::*;
 use crate::acl_checksum::AclChecksum;
 
@@ -203,7 +205,7 @@ fn point_before_the_backup_or_behind_a_gap_is_refused() {
     let (later, _) =
         volume.ship(&LogPosition { zxid: Zxid(0xa0), at: None, record: None }, 0xb0).unwrap();
     assert!(matches!(
-        point(&[&backup], Until::Zxid(Zxid(0x80))).summarize(),
+        point(&[&backup], Until::Zxid(Zxid(0x20))).summarize(),
         Err(Error::TooEarly(_))
     ));
     assert!(matches!(
@@ -268,7 +270,9 @@ fn history_has_each_write_with_the_state_before_and_after() {
         .flat_map(|(_, tree)| tree.znodes().keys())
         .collect::<std::collections::BTreeSet<_>>()
     {
-        let past = point(&[&backup, &segment], Until::End).read_past(path).unwrap();
+        let past = point(&[&backup, &segment], Until::End)
+            .read_past(&ZnodePath::parse(path).unwrap(), None)
+            .unwrap();
         let version = |zxid: u64| {
             let znode = HISTORY[zxid as usize - 1].1.znodes().get(path)?.clone();
             Some(Version {
@@ -292,7 +296,7 @@ fn history_has_each_write_with_the_state_before_and_after() {
         let sets = sets
             .filter(|change| matches!(change, Change::SetData { path: set, .. } if set == path))
             .count();
-        assert!(past.writes.len() >= sets || past.has_earlier_writes, "{path}");
+        assert!(past.writes.len() >= sets || past.complete_from.is_some(), "{path}");
         assert_eq!(
             past.znode.map(|znode| znode.stat),
             HISTORY.last().unwrap().1.znodes().get(path).map(|znode| znode.stat)
@@ -300,6 +304,47 @@ fn history_has_each_write_with_the_state_before_and_after() {
         listed += past.writes.len();
     }
     assert!(listed > 50, "{listed}");
+}
+
+#[test]
+fn history_of_one_kind_has_the_same_versions() {
+    let mut volume = FakeVolume::recorded("3.9.4");
+    let (backup, copied) = volume.back_up(0, 0);
+    let (segment, _) = volume.ship(&copied.last, HISTORY.len() as u64).unwrap();
+    let point = point(&[&backup, &segment], Until::End);
+    let paths = HISTORY.iter().flat_map(|(_, tree)| tree.znodes().keys());
+    let mut listed = 0;
+    for path in paths.collect::<std::collections::BTreeSet<_>>() {
+        let read = |kind| point.read_past(&ZnodePath::parse(path).unwrap(), kind).unwrap();
+        let all = read(None);
+        let deletions = read(Some(ChangeKind::Delete)).writes;
+        assert!(deletions.iter().eq(all.writes.iter().filter(|write| write.after.is_none())));
+        for write in read(Some(ChangeKind::Acl)).writes {
+            assert!(all.writes.contains(&write) || all.complete_from.is_some(), "{path}");
+            listed += 1;
+        }
+        listed += deletions.len();
+    }
+    assert!(listed > 5, "{listed}");
+}
+
+#[test]
+fn point_within_a_backup_is_exact_or_refused() {
+    let last = HISTORY.len() as u64;
+    let (backup, _) = FakeVolume::recorded("3.9.4").back_up(1, last);
+    let mut read = Vec::new();
+    for zxid in 1..last {
+        match point(&[&backup], Until::Zxid(Zxid(zxid))).summarize() {
+            Ok(summary) => {
+                assert_eq!((summary.zxid.0, summary.matches_digest), (zxid, Some(true)));
+                read.push(zxid);
+            }
+            Err(Error::TooEarly(_)) => assert!(read.is_empty(), "{zxid}"),
+            Err(error) => panic!("{zxid}: {error}"),
+        }
+    }
+    let past = point(&[&backup], Until::End).read_past(&ZnodePath::root(), None).unwrap();
+    assert_eq!(past.earliest.map(|zxid| zxid.0), Some(read[0]));
 }
 
 fn gunzip(file: &[u8]) -> Option<Vec<u8>> {

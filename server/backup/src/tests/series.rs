@@ -1,6 +1,7 @@
 //! Series of changes, in logs that are built here.
 
 use menagerie_datadir::{LogFile, SessionId};
+use menagerie_model::znodes::ZnodePath;
 
 use super::*;
 
@@ -98,13 +99,27 @@ fn clock_that_went_back_is_noticed() {
 fn history_lists_the_series_below_its_path() {
     let (backup, segment) = ship_deletes(&RECURSIVE_DELETE);
     let series = |path| {
-        let past = point(&[&backup, &segment], Until::End).read_past(path).unwrap();
+        let past = point(&[&backup, &segment], Until::End)
+            .read_past(&ZnodePath::parse(path).unwrap(), None)
+            .unwrap();
         past.series
             .into_iter()
             .map(|series| (series.before.0, series.began_at.ms(), series.deletes))
             .collect::<Vec<_>>()
     };
-    assert_eq!(series("/topics"), [(0, 1_000, 1), (2, 5_930, 4)]);
+    assert_eq!(series("/topics"), [(2, 5_930, 4), (0, 1_000, 1)]);
     assert_eq!(series("/topics/orders"), [(2, 5_930, 3)]);
     assert_eq!(series("/top"), []);
+}
+
+#[test]
+fn accident_stays_first_however_long_a_queue_is_consumed() {
+    let items: Vec<String> = (0..500).map(|number| format!("/queue/item-{number:010}")).collect();
+    // Each ten of them are a series, which is larger than the accident.
+    let consumed = (0..).zip(&items).map(|(index, item)| (9, 10_000 + index / 10 * 5_000, &**item));
+    let deletes: Vec<_> = RECURSIVE_DELETE.into_iter().chain(consumed).collect();
+    let (backup, segment) = ship_deletes(&deletes);
+    let past = point(&[&backup, &segment], Until::End).read_past(&ZnodePath::root(), None).unwrap();
+    assert_eq!((past.series[0].path.as_str(), past.series[0].deletes), ("/topics", 4));
+    assert!(past.series.len() <= 20);
 }

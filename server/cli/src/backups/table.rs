@@ -2,7 +2,7 @@
 
 use menagerie_model::znodes::escape_invisible;
 use menagerie_wire::{
-    BackupMode, ChangeSeries, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange,
+    BackupMode, ExactBackup, PastComparison, PastVersion, PastZnode, RestoreRange,
 };
 
 use crate::{
@@ -84,7 +84,7 @@ pub(super) fn comparison(
     format!("{}\n{counts}{note}", table.trim_fmt())
 }
 
-pub(super) fn history(znode: &PastZnode) -> String {
+pub(super) fn history(ensemble: &str, znode: &PastZnode) -> String {
     let mut writes = table(&["AT", "ZXID", "SESSION", "BEFORE", "AFTER", "ACL", "CLIENT"]);
     for write in &znode.writes {
         let acl = write.after.as_ref().map(|after| escape_invisible(&after.acl.join(" ")));
@@ -115,14 +115,14 @@ pub(super) fn history(znode: &PastZnode) -> String {
         describe(znode.version.as_ref()),
         znode.child_count
     );
-    let mut lines = vec![format!(
-        "{state}\nwrites since {}:\n{}{earlier}",
-        znode.writes_since,
-        writes.trim_fmt()
-    )];
+    let mut lines = vec![state];
     if !znode.series.is_empty() {
-        lines.push(format!("changes to this subtree:\n{}", series(znode)));
+        lines.push(format!(
+            "changes to this subtree, deletions first:\n{}",
+            series(ensemble, znode)
+        ));
     }
+    lines.push(format!("writes since {}:\n{}{earlier}", znode.writes_since, writes.trim_fmt()));
     if let Some(wait_s) = znode.next_segment_seconds {
         lines.push(format!(
             "later writes aren't shipped yet: the next segment is due in {wait_s} s"
@@ -131,19 +131,24 @@ pub(super) fn history(znode: &PastZnode) -> String {
     lines.join("\n")
 }
 
-fn series(znode: &PastZnode) -> String {
-    let mut table =
-        table(&["FROM", "UNTIL", "SESSION", "CHANGES", "DELETES", "TO LEAVE THEM OUT", "CLIENT"]);
-    for ChangeSeries { session, before, began_at, ended_at, changes, deletes } in &znode.series {
-        let client = client_name(znode.clients.get(session));
+fn series(ensemble: &str, znode: &PastZnode) -> String {
+    let columns =
+        ["FROM", "UNTIL", "SESSION", "CHANGES", "DELETES", "PATH", "TO LEAVE THEM OUT", "CLIENT"];
+    let mut table = table(&columns);
+    let source =
+        if znode.restores_in_place { String::new() } else { format!(" NEW --from {ensemble}") };
+    let upload = znode.upload.as_ref().map(|at| format!(" --backup {at}")).unwrap_or_default();
+    for series in &znode.series {
+        let restore = format!("restore{source} --to {}{upload}", series.before);
         table.add_row([
-            &began_at.to_string(),
-            &ended_at.to_string(),
-            session,
-            &changes.to_string(),
-            &deletes.to_string(),
-            &format!("restore --to {before}"),
-            &client,
+            series.began_at.to_string(),
+            series.ended_at.to_string(),
+            series.session.clone(),
+            series.changes.to_string(),
+            series.deletes.to_string(),
+            escape_invisible(&series.path),
+            or_dash(series.restorable.then_some(restore)),
+            client_name(znode.clients.get(&series.session)),
         ]);
     }
     table.trim_fmt()

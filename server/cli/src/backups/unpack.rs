@@ -50,7 +50,7 @@ pub struct UnpackArgs {
     accept_losses: bool,
 }
 
-fn parse_until(text: &str) -> Result<Until, Failure> {
+pub(crate) fn parse_until(text: &str) -> Result<Until, Failure> {
     if let Some(zxid) = Zxid::parse_hex(text) {
         return Ok(Until::Zxid(zxid));
     }

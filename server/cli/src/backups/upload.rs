@@ -17,7 +17,7 @@ use crate::{
     run::ensemble_path,
 };
 
-/// The server falls back to older ones if the newest is damaged, but no further than this.
+/// The server begins with the oldest of this many from which the logs lead to their end.
 const MAX_SNAPSHOTS: usize = 3;
 const BLOCK_BYTES: u64 = 512;
 const CHUNK_BYTES: u64 = 1 << 20;

@@ -9,10 +9,10 @@ use std::{
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use menagerie_backup::Patches;
+use menagerie_backup::{Patches, Until};
 use menagerie_datadir::{
-    Change, DataDigest, DataDir, Lifetime, LoadError, Replayed, SessionId, StoredAcl, TreeDigest,
-    Warning, Znode, is_snapshot,
+    Change, DataDigest, DataDir, Lifetime, LoadError, Replayed, SessionId, StoredAcl, Transaction,
+    TreeDigest, Warning, Znode, is_snapshot,
 };
 use menagerie_model::{
     Timestamp,
@@ -33,18 +33,21 @@ const DIGEST_UNKNOWN: &str = "The digest can't show that no transaction is missi
 /// if the import would lose something, unless the user `accepts_losses`.
 pub fn read(
     from: &Path,
+    until: Until,
     accepts_losses: bool,
     mut note: impl FnMut(&str),
 ) -> Result<Option<(Znodes, u64)>, Failure> {
     let failure = |error| to_failure(from, &error);
-    let Some(Contents { replayed, census, records }) = read_contents(from).map_err(failure)? else {
+    let Some(Contents { replayed, census, records }) =
+        read_contents(from, until).map_err(failure)?
+    else {
         return Ok(None);
     };
     let checked = replayed.check_digest(&census.digest);
     let mut losses = Vec::new();
     if from.is_dir() {
         describe(&replayed).iter().for_each(|line| note(line));
-        losses.extend(unfinished_logs(&replayed));
+        losses.extend(doubts(&replayed));
         if census.has_ended_sessions && !matches!(checked, Ok(None | Some(true))) {
             losses.push(DIGEST_UNKNOWN.into());
         } else {
@@ -83,18 +86,23 @@ struct Contents {
     records: File,
 }
 
-fn read_contents(from: &Path) -> Result<Option<Contents>, LoadError> {
+fn read_contents(from: &Path, until: Until) -> Result<Option<Contents>, LoadError> {
     let mut patches = Patches::default();
     let mut census = Census::default();
     let replayed = if from.is_dir() {
         let Some(data_dir) = DataDir::find(from)? else { return Ok(None) };
-        data_dir.replay(|transaction| {
+        let visit = |transaction: Transaction| {
             if let [Change::CloseSession { ephemerals: None }] = transaction.changes[..] {
                 census.unlisted_ends.insert(transaction.session);
             }
             patches.apply(transaction, |_| true)
-        })?
-    } else if is_snapshot(from) {
+        };
+        match until {
+            Until::End => data_dir.replay(visit)?,
+            Until::Zxid(zxid) => data_dir.replay_until(zxid, visit)?,
+            Until::Time(at) => data_dir.replay_until(data_dir.find_zxid_before(at.ms())?, visit)?,
+        }
+    } else if is_snapshot(from) && until == Until::End {
         Replayed::from_snapshot(from)?
     } else {
         return Ok(None);
@@ -206,9 +214,9 @@ fn describe(replayed: &Replayed) -> Vec<String> {
     lines
 }
 
-fn unfinished_logs(replayed: &Replayed) -> impl Iterator<Item = String> {
-    let is_unfinished = |warning: &&Warning| matches!(warning, Warning::LogUnfinished { .. });
-    replayed.warnings.iter().filter(is_unfinished).map(Warning::to_string)
+fn doubts(replayed: &Replayed) -> impl Iterator<Item = String> {
+    let is_doubt = |warning: &&Warning| !matches!(warning, Warning::SnapshotSkipped(_));
+    replayed.warnings.iter().filter(is_doubt).map(Warning::to_string)
 }
 
 /// Refuses a znode before anything is written. A record without an ACL would open it to everyone.
@@ -246,7 +254,7 @@ fn to_record(path: String, znode: Znode) -> ZnodeRecord {
     }
 }
 
-fn to_failure(from: &Path, error: &LoadError) -> Failure {
+pub(super) fn to_failure(from: &Path, error: &LoadError) -> Failure {
     let advice = match error {
         LoadError::NoLogs => {
             ". Copy those of dataLogDir beside the snapshots, or name one snapshot to import only \
@@ -267,16 +275,18 @@ fn to_failure(from: &Path, error: &LoadError) -> Failure {
         LoadError::TempFile(_) => {
             ". TMPDIR needs room for all znodes, and the logs may change at most 4 GB"
         }
-        LoadError::Open { .. } => "",
+        LoadError::TooEarly => ". Choose a later point, or add an older snapshot with its logs",
+        LoadError::Open { .. } | LoadError::NoSuchTransaction { .. } => "",
     };
     Failure::Usage(format!("could not read {}: {error}{advice}", from.display()))
 }
 
 #[cfg(test)]
 mod tests {
-    use std::{collections::BTreeMap, fs, path::PathBuf};
+    use std::{collections::BTreeMap, fs, ops::ControlFlow, path::PathBuf};
 
     use menagerie_datadir::Tree;
+    use menagerie_model::Zxid;
 
     use super::*;
 
@@ -288,7 +298,9 @@ mod tests {
     fn folder_tells_its_state_and_what_is_lost() {
         let mut notes = String::new();
         assert!(
-            read(&recording("version-2"), true, |note| notes.push_str(note)).unwrap().is_some()
+            read(&recording("version-2"), Until::End, true, |note| notes.push_str(note))
+                .unwrap()
+                .is_some()
         );
         for expected in [
             "the logs up to zxid 0x",
@@ -305,7 +317,7 @@ mod tests {
         for name in ["3.6.4", "3.7.2", "3.8.6", "3.9.4", "3.9.4-without-digests"] {
             let folder = recording("..").join(name);
             let tree = DataDir::find(&folder).unwrap().unwrap().load().unwrap().tree;
-            let (znodes, total) = read(&folder, true, |_| {}).unwrap().unwrap();
+            let (znodes, total) = read(&folder, Until::End, true, |_| {}).unwrap().unwrap();
             let mut streamed = BTreeMap::new();
             for record in znodes.map(Result::unwrap) {
                 assert!(streamed.keys().next_back().is_none_or(|last| *last < record.path));
@@ -321,6 +333,36 @@ mod tests {
                 }
             }
             assert_eq!((total, streamed), (expected.len() as u64, expected), "{name}");
+        }
+    }
+
+    #[test]
+    fn folder_is_read_up_to_each_transaction() {
+        let folder = recording("version-2");
+        let mut trees = Vec::new();
+        let mut tree = Tree::from_snapshot(&recording("version-2/snapshot.0")).unwrap();
+        let follow = |_, transaction: &Transaction| {
+            tree.apply(transaction.clone());
+            let persistent = tree.znodes().iter().filter(|(path, znode)| {
+                !ZnodePath::is_reserved(path)
+                    && !matches!(znode.stat.lifetime, Lifetime::Ephemeral(_))
+            });
+            trees.push((
+                transaction.zxid,
+                persistent.map(|(path, _)| path.clone()).collect::<Vec<_>>(),
+            ));
+            ControlFlow::Continue(())
+        };
+        DataDir::find(&folder).unwrap().unwrap().visit_logs(follow).unwrap();
+        for (zxid, expected) in trees.into_iter().step_by(7) {
+            let mut notes = String::new();
+            let read = read(&folder, Until::Zxid(zxid), true, |note| notes.push_str(note));
+            let paths: Vec<_> = read.unwrap().unwrap().0.map(|znode| znode.unwrap().path).collect();
+            assert_eq!(paths, expected, "{zxid}");
+            assert!(notes.contains("has the digest"), "{zxid}: {notes}");
+        }
+        for until in [Until::Zxid(Zxid(0xffff)), Until::Time(Timestamp::from_ms(0))] {
+            assert!(matches!(read(&folder, until, true, |_| {}), Err(Failure::Usage(_))));
         }
     }
 
@@ -346,9 +388,9 @@ mod tests {
     fn snapshot_is_recognized_under_any_name_and_needs_a_confirmation() {
         let file = tempfile::NamedTempFile::new().unwrap();
         fs::copy(recording("version-2/snapshot.0"), &file).unwrap();
-        assert!(matches!(read(file.path(), false, |_| {}), Err(Failure::Blocked(_))));
+        assert!(matches!(read(file.path(), Until::End, false, |_| {}), Err(Failure::Blocked(_))));
         let mut notes = String::new();
-        let paths: Vec<String> = read(file.path(), true, |note| notes.push_str(note))
+        let paths: Vec<String> = read(file.path(), Until::End, true, |note| notes.push_str(note))
             .unwrap()
             .unwrap()
             .0
@@ -363,7 +405,8 @@ mod tests {
 
     #[test]
     fn znode_with_an_unknown_acl_is_refused() {
-        let Err(Failure::Usage(message)) = read(&recording("version-2/snapshot.35"), false, |_| {})
+        let Err(Failure::Usage(message)) =
+            read(&recording("version-2/snapshot.35"), Until::End, false, |_| {})
         else {
             panic!("it was accepted")
         };

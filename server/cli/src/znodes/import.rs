@@ -152,7 +152,7 @@ pub(super) fn check_counters(behind: usize) -> Result<(), Failure> {
     )))
 }
 
-fn parse_path(field: &str, text: &str) -> Result<ZnodePath, Failure> {
+pub(super) fn parse_path(field: &str, text: &str) -> Result<ZnodePath, Failure> {
     ZnodePath::parse(text)
         .map_err(|_| Failure::Usage(format!("{field}: {text:?} is not the path of a znode")))
 }

@@ -4,6 +4,7 @@ use std::{fs, io::Read, path::Path};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use futures::{StreamExt, stream};
+use menagerie_backup::Until;
 use menagerie_model::kubernetes::quantity::Quantity;
 use menagerie_wire::{
     CopyZnode, CreateZnode, DeleteZnode, NewRestore, Page, SetZnodeAcl, SetZnodeQuota, Stat,
@@ -23,6 +24,7 @@ use super::{
 };
 use crate::{
     Failure, Output,
+    backups::parse_until,
     client::{ApiClient, Reply},
     progress,
     requests::Schedule,
@@ -153,10 +155,16 @@ pub(crate) async fn run(
             show_list(output, backups.items, table::backups)
         }
         ZnodeCommand::Schedule(args) => super::schedule::run(client, output, args).await,
-        ZnodeCommand::Import { ensemble, from, accept_losses, options } => {
+        ZnodeCommand::Deletions { folder, path } => super::deletions::run(output, folder, path),
+        ZnodeCommand::Import { ensemble, from, accept_losses, until, options } => {
+            let until = until.as_deref().map_or(Ok(Until::End), parse_until)?;
             let import = Import::new(client, ensemble, options)?;
-            let (znodes, total) =
-                source::read(from, options.under.is_some(), *accept_losses || options.dry_run)?;
+            let (znodes, total) = source::read(
+                from,
+                until,
+                options.under.is_some(),
+                *accept_losses || options.dry_run,
+            )?;
             import.run(output, stream::iter(znodes).boxed_local(), total).await
         }
         ZnodeCommand::Transfer { ensemble, to, .. } if ensemble == to => {

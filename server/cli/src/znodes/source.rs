@@ -2,6 +2,7 @@
 
 use std::{fs::File, io::Read, path::Path};
 
+use menagerie_backup::Until;
 use menagerie_core::import_file::{self, Limits};
 use menagerie_model::{
     form_field::{Field, FieldError},
@@ -25,12 +26,17 @@ pub type Znodes = Box<dyn Iterator<Item = Result<ZnodeRecord, Failure>>>;
 /// written. A pipe can't be.
 pub fn read(
     from: &Path,
+    until: Until,
     has_target_path: bool,
     accepts_losses: bool,
 ) -> Result<(Znodes, Option<u64>), Failure> {
     progress::set("Reading the znodes");
-    if let Some((znodes, total)) = data_dir::read(from, accepts_losses, progress::note)? {
+    if let Some((znodes, total)) = data_dir::read(from, until, accepts_losses, progress::note)? {
         return Ok((znodes, Some(total)));
+    }
+    if until != Until::End {
+        let message = "--until needs a folder with ZooKeeper's snapshots and transaction logs";
+        return Err(Failure::Usage(message.into()));
     }
     if from.is_dir() && !has_target_path {
         return Err(Failure::Usage(

@@ -78,7 +78,7 @@ impl BackupService {
         let is_empty = status.tenant.is_none()
             && status.znodes.is_some_and(|znodes| znodes <= MAX_ZNODES_WHEN_EMPTY);
         let can_fill = path.is_none() && (target != *name || is_empty);
-        if let Some(zxid) = Zxid::parse_hex(&choice.point.to_ascii_lowercase()) {
+        if let Some(zxid) = self.find_chosen_zxid(cx, name, choice).await? {
             subtree.at = zxid.to_string();
             subtree.backup.clone_from(&choice.backup);
         } else {
@@ -112,6 +112,25 @@ impl BackupService {
             return Ok(RestorePreview::ReplaceFiles(target, form));
         }
         Ok(RestorePreview::BringBack(target, subtree))
+    }
+
+    /// Returns the zxid that a choice names: as such, or by a time within an upload.
+    async fn find_chosen_zxid(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        choice: &RestoreChoice,
+    ) -> Result<Option<Zxid>> {
+        if let Some(zxid) = Zxid::parse_hex(&choice.point.to_ascii_lowercase()) {
+            return Ok(Some(zxid));
+        }
+        // What is no time is refused where the time is looked up.
+        let (Ok(Some(at)), Ok(Some(of))) =
+            (parse_time("point", &choice.point), parse_time("backup", &choice.backup))
+        else {
+            return Ok(None);
+        };
+        self.find_zxid_in_upload(cx, name, of.into(), at.into()).await
     }
 
     /// Finds the last moment up to `wanted` that can be restored.

@@ -21,12 +21,14 @@ use crate::support::{
     bucket::TestBucket,
     ensemble::TestEnsemble,
     environment::repository,
+    kazoo::kazoo,
     kube::offline_cluster,
     operations::{wait_until, wait_until_healthy},
     postgres::TestDatabase,
+    preview::confirm_preview,
     shell::Shell,
     test_server::{TestServer, config, test_cluster},
-    users::{ApiClient, api_client},
+    users::{ApiClient, api_client, grant_editor_role},
 };
 
 const RELEASED: &str = "end2end/released/exact-b3e042b4/plain/beta/app-kafka/zk/exact";
@@ -495,8 +497,30 @@ async fn uploaded_folder_becomes_a_verified_backup_until_it_is_deleted() {
         fixture.run(&["history", &name, "/app/secret", "--at", at]).await["version"]["text"],
         "s3cret"
     );
+
+    // The queue's deletes are older than the three snapshots that an upload takes.
+    let early = tempfile::tempdir().unwrap();
+    for file in ["snapshot.0", "log.1", "log.36", "log.78", "log.b9"] {
+        fs::copy(recording.join("version-2").join(file), early.path().join(file)).unwrap();
+    }
+    let second = fixture.run(&["upload", &name, early.path().to_str().unwrap()]).await;
+    let of = second["at"].as_str().unwrap();
+    let history = fixture.run(&["history", &name, "/queue", "--at", of, "--kind", "delete"]).await;
+    let deletion = &history["series"][0];
+    assert_eq!([&deletion["deletes"], &deletion["restorable"]], [&json!(2), &json!(true)]);
+    let found = ["znodes", "deletions", recording.to_str().unwrap(), "/queue"];
+    let before = deletion["before"].as_str().unwrap();
+    assert!(fixture.shell.run(&found).await.1.contains(&format!("--until {before}")));
+    grant_editor_role(&fixture.server).await;
+    let choice = [("point", before), ("backup", of), ("one_path", "yes"), ("path", "/queue")];
+    let preview = fixture.server.post(&format!("/ensembles/{name}/backups/preview"), &choice).await;
+    let preview = format!("{}{}", fixture.server.url, TestServer::location(&preview));
+    confirm_preview(&fixture.server.client, &preview).await;
+    let is_back = ["result = zk.exists(root) is not None"];
+    let address = ensemble.client_address().await;
+    assert_eq!(kazoo(&address, "/queue/n-0000000003", &is_back).await, true);
+
     let upload = ["upload", &name, recording.to_str().unwrap()];
-    fixture.run(&upload).await;
     fixture.run(&upload).await;
     let refusal = fixture.fail(&upload).await;
     assert!(refusal.contains("can have 3 uploads"), "{refusal}");

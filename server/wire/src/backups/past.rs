@@ -25,6 +25,8 @@ use crate::{SessionClient, Time};
         "writesSince": "2027-01-01T00:00:33Z",
         "earlier": null,
         "series": [],
+        "upload": null,
+        "restoresInPlace": true,
         "nextSegmentSeconds": 41
     })
 )]
@@ -39,7 +41,7 @@ pub struct PastZnode {
     /// The first 200 names.
     pub children: Vec<String>,
     pub child_count: u64,
-    /// The last 50 writes by any client, newest first.
+    /// The last 50 writes by any client, newest first. The last ten deletions stay among them.
     pub writes: Vec<PastWrite>,
     /// The clients of the sessions in `writes` and `series`, by session. It lacks those that
     /// Menagerie never saw.
@@ -50,9 +52,14 @@ pub struct PastZnode {
     /// The `at` that gives earlier writes, if the logs cover it.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub earlier: Option<Time>,
-    /// The last ten series of changes to the znode and those below it, newest first. Only for
-    /// administrators.
+    /// Series of changes to the znode and those below it: the ten largest deletions, and then the
+    /// latest ten, newest first. Only for administrators.
     pub series: Vec<ChangeSeries>,
+    /// If an uploaded backup was read, its `at`. A restore to a series must name it.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub upload: Option<Time>,
+    /// Whether the ensemble is one of Menagerie's own. Others are restored into such a one.
+    pub restores_in_place: bool,
     /// If later writes aren't shipped yet, the seconds until the next segment is due.
     pub next_segment_seconds: Option<u32>,
 }
@@ -63,7 +70,9 @@ pub struct PastZnode {
 #[schema(
     example = json!({
         "session": "0x1000a3b2c4d0007",
+        "path": "/orders",
         "before": "0x300001a0c",
+        "restorable": true,
         "beganAt": "2027-01-01T09:13:57Z",
         "endedAt": "2027-01-01T09:13:58Z",
         "changes": 35,
@@ -72,8 +81,12 @@ pub struct PastZnode {
 )]
 pub struct ChangeSeries {
     pub session: String,
+    /// The deepest znode whose subtree has all of its changes.
+    pub path: String,
     /// The zxid to restore to, to leave out the whole series.
     pub before: String,
+    /// Whether the backups lead to that zxid.
+    pub restorable: bool,
     #[schema(value_type = String, format = DateTime)]
     pub began_at: Time,
     #[schema(value_type = String, format = DateTime)]
@@ -83,12 +96,15 @@ pub struct ChangeSeries {
     pub deletes: u64,
 }
 
-impl From<past::ChangeSeries> for ChangeSeries {
-    fn from(series: past::ChangeSeries) -> Self {
-        let past::ChangeSeries { session, before, began_at, ended_at, changes, deletes } = series;
+impl ChangeSeries {
+    pub fn new(series: past::ChangeSeries, restorable: bool) -> Self {
+        let past::ChangeSeries { session, path, before, began_at, ended_at, changes, deletes } =
+            series;
         Self {
             session,
+            path: path.into(),
             before: before.to_string(),
+            restorable,
             began_at: began_at.into(),
             ended_at: ended_at.into(),
             changes,
@@ -99,6 +115,10 @@ impl From<past::ChangeSeries> for ChangeSeries {
 
 impl From<PastPage> for PastZnode {
     fn from(page: PastPage) -> Self {
+        let series = page.series.into_iter().map(|series| {
+            let is_restorable = page.restorable.contains(&series.before);
+            ChangeSeries::new(series, is_restorable)
+        });
         Self {
             path: page.path.into(),
             at: page.at.into(),
@@ -114,7 +134,9 @@ impl From<PastPage> for PastZnode {
                 .collect(),
             writes_since: page.writes_since.into(),
             earlier: page.earlier.map(Time::from),
-            series: page.series.into_iter().map(ChangeSeries::from).collect(),
+            series: series.collect(),
+            upload: page.is_upload.then(|| page.backup_at.into()),
+            restores_in_place: page.is_native,
             next_segment_seconds: page.next_segment_s,
         }
     }

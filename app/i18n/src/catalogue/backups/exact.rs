@@ -1,6 +1,6 @@
 use menagerie_model::backups::{
     exact::{BackupCause, ExactBackup},
-    past::ChangeSeries,
+    past::{ChangeKind, ChangeSeries},
 };
 use menagerie_view::backups::past::{PastData, PastWrite};
 
@@ -85,6 +85,14 @@ pub const EXACT_BACKUPS: ExactBackupMessages = ExactBackupMessages {
     past_title: text!("Znode history", "znode 历史"),
     path: text!("Path", "路径"),
     past_time_hint: text!("In UTC. Leave it empty for the latest.", "使用 UTC。留空表示最新。"),
+    kind: text!("Changes", "变更类型"),
+    change_kind: |kind| match kind {
+        None => text!("All kinds", "全部类型"),
+        Some(ChangeKind::Delete) => text!("Deletions", "删除"),
+        Some(ChangeKind::Create) => text!("Creations", "创建"),
+        Some(ChangeKind::Data) => text!("Writes of data", "数据写入"),
+        Some(ChangeKind::Acl) => text!("Changes of ACLs", "ACL 变更"),
+    },
     show: text!("Show", "查看"),
     absent: text!("The znode didn't exist then.", "当时此 znode 不存在。"),
     data: |data| match data {

@@ -18,7 +18,7 @@ use menagerie_core::{
 use menagerie_datadir::StoredAcl;
 use menagerie_model::{
     EnsembleName, Timestamp, Verb, Zxid,
-    backups::{BackupBlocker, exact::ExactBackup},
+    backups::{BackupBlocker, exact::ExactBackup, past::ChangeKind},
     ensemble::client::format_session_id,
     znodes::{Acl, ZnodePath},
 };
@@ -30,12 +30,12 @@ use tokio::{sync::OwnedSemaphorePermit, time::timeout};
 use self::visibility::Visibility;
 use super::{
     blocking,
-    point::{StoredPoint, find_start, read_error},
+    point::{StoredPoint, find_start, find_zxid_start, read_error},
 };
 use crate::{
     backups::{BackupService, blocked, slots},
     boxed,
-    input::time::parse_time,
+    input::time::{bad_parameter, parse_time},
     znodes::{ZnodeAccessError, parse_path},
 };
 
@@ -68,6 +68,7 @@ impl BackupService {
     ) -> Result<PastPage> {
         let path = parse_path(&query.path)?;
         cx.authorize_at(Verb::ZnodeRead, name, &path)?;
+        let kind = parse_kind(&query.kind)?;
         let is_admin = cx.rights().may(Verb::Admin, name);
         let backups = self.visible_exact_backups(&cx.rights(), name).await?;
         let (stored, at) = self.find_requested_point(name, &backups, &query.at).await?;
@@ -83,9 +84,9 @@ impl BackupService {
         let wanted = path.clone();
         let past = blocking::run(move |runtime| {
             let _permit = permit;
-            open(&runtime).read_past(wanted.as_str())
+            open(&runtime).read_past(&wanted, kind)
         });
-        let Past { zxid, znode, children, child_count, writes, has_earlier_writes, series } =
+        let Past { zxid, znode, children, child_count, writes, complete_from, series, earliest } =
             past.await.map_err(read_error)?;
 
         let comparison = if query.compare {
@@ -108,12 +109,9 @@ impl BackupService {
         }
         let can_read = is_admin || visibility.is_open;
         let is_secret = self.znodes.is_secret(&path);
-        let writes_since = match writes.first() {
-            Some(oldest) if has_earlier_writes => oldest.at,
-            _ => stored.backup.cut_at,
-        };
+        let writes_since = complete_from.unwrap_or(stored.backup.cut_at);
         // The oldest millisecond is listed again, because it may have more writes.
-        let earlier = if has_earlier_writes {
+        let earlier = if complete_from.is_some() {
             writes_since.plus_ms(1).min(at.plus_ms(-1))
         } else {
             writes_since.plus_ms(-1)
@@ -135,7 +133,16 @@ impl BackupService {
         });
         let writes: Vec<PastWrite> = writes.collect();
         // They tell of znodes below, whose ACLs aren't checked.
-        let series: Vec<_> = if is_admin { series.into_iter().rev().collect() } else { Vec::new() };
+        let series = if is_admin { series } else { Vec::new() };
+        let is_restorable = |zxid: &Zxid| {
+            find_zxid_start(&backups, &chains, *zxid, Some(stored.backup.at)).is_ok_and(
+                |(start, _)| {
+                    start.zxid <= *zxid
+                        || earliest.is_some_and(|earliest| zxid.has_reached(earliest))
+                },
+            )
+        };
+        let restorable = series.iter().map(|series| series.before).filter(is_restorable).collect();
         let writers = writes.iter().filter_map(|write| write.session.as_deref());
         let sessions: Vec<&str> =
             writers.chain(series.iter().map(|series| series.session.as_str())).collect();
@@ -151,7 +158,11 @@ impl BackupService {
             writes_since,
             earlier: find_start(&backups, &chains, earlier).map(|_| earlier),
             series,
+            restorable,
+            kind: query.kind.clone(),
             backup_at: stored.backup.at,
+            is_upload: stored.backup.is_upload(),
+            is_native: self.lookup.status_of(name).is_ok_and(|status| status.is_native()),
             next_segment_s: self
                 .shipping_chain(&backups, &chains)
                 .filter(|chain| {
@@ -175,6 +186,7 @@ impl BackupService {
     ) -> Result<(StoredPoint, Timestamp)> {
         let at = match parse_time("at", at)? {
             Some(at) => at.into(),
+            None if backups.is_empty() => return Err(blocked(BackupBlocker::NoHistory)),
             None => self.latest_time(name, backups).await?,
         };
         Ok((self.find_point(name, backups, at).await?, at))
@@ -219,6 +231,15 @@ impl BackupService {
 
 pub(in crate::backups) async fn in_time<T>(read: impl Future<Output = Result<T>>) -> Result<T> {
     timeout(READ_TIMEOUT, read).await.map_err(|_| blocked(BackupBlocker::ReadTooSlow))?
+}
+
+fn parse_kind(text: &str) -> Result<Option<ChangeKind>> {
+    if text.is_empty() {
+        return Ok(None);
+    }
+    text.parse()
+        .map(Some)
+        .map_err(|_| bad_parameter("kind", "Expected delete, create, data or acl."))
 }
 
 fn to_version(version: &Version, can_read: bool, is_secret: bool) -> PastVersion {

@@ -128,6 +128,10 @@ impl BackupService {
                 _ => blocked(blocker),
             }
         })?;
+        if zxid < backup.zxid {
+            let (until, last) = (Until::Zxid(zxid), LastWrite { zxid, at: None });
+            return Ok(StoredPoint { until, last, ..StoredPoint::at_backup(name, backup) });
+        }
         let Some(chain) = chain.filter(|chain| chain.last_zxid > backup.zxid) else {
             return Ok(StoredPoint::at_backup(name, backup));
         };
@@ -234,6 +238,20 @@ impl BackupService {
         }
     }
 
+    /// Returns the last moment up to `until` that the ensemble's exact backups and logs have.
+    pub(in crate::backups) async fn last_exact_moment_until(
+        &self,
+        name: &EnsembleName,
+        until: Timestamp,
+    ) -> Result<Option<Timestamp>> {
+        let backups = self.current_exact_backups(name).await?;
+        let ranges = ranges(&backups, &self.store.log_chains(name).await?);
+        let begun = ranges.iter().filter(|range| range.from <= until);
+        let shipped = begun.map(|range| range.until.min(until.floor_to_second()));
+        let taken = backups.iter().filter(|backup| backup.is_committed()).map(|backup| backup.at);
+        Ok(taken.filter(|at| *at <= until).chain(shipped).max())
+    }
+
     pub(super) async fn opener(
         &self,
         stored: &StoredPoint,
@@ -312,7 +330,10 @@ pub(super) fn find_start<'a>(
 
 /// Returns the newest backup that leads to `zxid`, with its chain unless it ends there. `backups`
 /// is newest first.
-fn find_zxid_start<'a>(
+///
+/// An upload has no earlier backup, so its own logs lead to an earlier point. It must be named,
+/// because its zxids are those of another ensemble.
+pub(super) fn find_zxid_start<'a>(
     backups: &'a [ExactBackup],
     chains: &'a [LogChain],
     zxid: Zxid,
@@ -321,6 +342,9 @@ fn find_zxid_start<'a>(
     let chosen = of
         .map(|at| backups.iter().find(|backup| backup.at == at).ok_or(BackupBlocker::NoBackup))
         .transpose()?;
+    if let Some(upload) = chosen.filter(|chosen| chosen.is_upload() && zxid <= chosen.zxid) {
+        return Ok((upload, None));
+    }
     let candidates = backups.iter().filter(|backup| {
         backup.is_done() && chosen.is_none_or(|of| of.ensemble_uid == backup.ensemble_uid)
     });

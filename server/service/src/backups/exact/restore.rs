@@ -9,7 +9,6 @@ use menagerie_core::{
     context::RequestContext,
     error::{Error, LogError, Result},
 };
-use menagerie_datadir::has_reached;
 use menagerie_engine::services::{RestoreMember, Saved};
 use menagerie_kubernetes::StagedFiles;
 use menagerie_model::{
@@ -357,7 +356,7 @@ impl BackupService {
             })?
             .last
             .zxid;
-        match promised.filter(|promised| !has_reached(reached, promised.zxid)) {
+        match promised.filter(|promised| !reached.has_reached(promised.zxid)) {
             None => Ok(()),
             Some(LastWrite { zxid, .. }) => Err(Error::internal(format!(
                 "the plan keeps the writes up to zxid {zxid}, but only those up to {reached} could \

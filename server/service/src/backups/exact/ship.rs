@@ -7,7 +7,6 @@ use menagerie_backup::{
     Error as FileError, LogPosition, Manifest, has_only_sessions, write_segment,
 };
 use menagerie_core::error::{LogError, Result};
-use menagerie_datadir::has_reached;
 use menagerie_model::{EnsembleName, Timestamp, Zxid};
 use menagerie_store::{LogChain, LogSegment};
 use tokio::time::timeout;
@@ -278,7 +277,7 @@ fn covered_until(
     on_member: Zxid,
     on_leader: Option<Zxid>,
 ) -> Timestamp {
-    if on_leader.is_some_and(|on_leader| has_reached(on_member, on_leader)) {
+    if on_leader.is_some_and(|on_leader| on_member.has_reached(on_leader)) {
         return asked_at;
     }
     chain

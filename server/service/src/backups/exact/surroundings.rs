@@ -6,14 +6,18 @@
 use std::{io, time::Duration};
 
 use menagerie_backup::{Surroundings, Until, read_surroundings};
-use menagerie_core::error::Result;
-use menagerie_model::{Zxid, actions::restore::RestoreFact, backups::BackupBlocker};
+use menagerie_core::{context::RequestContext, error::Result};
+use menagerie_model::{
+    EnsembleName, Timestamp, Zxid,
+    actions::restore::RestoreFact,
+    backups::{BackupBlocker, exact::ExactBackup},
+};
 use tokio::time::timeout;
 use tracing::warn;
 
 use super::{
-    backup_key, blocking,
-    point::{StoredPoint, continues, count_needed},
+    backup_key, blocking, in_time,
+    point::{StoredPoint, continues, count_needed, read_error},
     segment_key,
 };
 use crate::backups::{BackupService, blocked};
@@ -30,6 +34,9 @@ impl BackupService {
         &self,
         point: &mut StoredPoint,
     ) -> Result<Vec<RestoreFact>> {
+        if point.last.zxid < point.backup.zxid {
+            return self.inspect_upload(point).await;
+        }
         let Some(chain) = self.find_chain(point).await? else {
             // No series goes on after a server has stopped.
             return Ok(if point.backup.is_committed() {
@@ -93,6 +100,50 @@ impl BackupService {
             facts.push(RestoreFact::ClockWentBack);
         }
         Ok(facts)
+    }
+
+    /// Checks that an upload's own logs have the point's zxid, and gives the point its time.
+    async fn inspect_upload(&self, point: &mut StoredPoint) -> Result<Vec<RestoreFact>> {
+        let found = self.read_own_logs(&point.name, &point.backup, point.until).await?;
+        let last = found.last.filter(|last| last.zxid == point.last.zxid);
+        point.last = last.ok_or_else(|| blocked(BackupBlocker::NotCovered))?;
+        let divided = found.divided.map(|series| RestoreFact::WithinSeries {
+            session: series.session,
+            before: (!found.may_begin_earlier).then_some(series.before),
+        });
+        Ok(Vec::from_iter(divided))
+    }
+
+    /// Returns the last transaction before a time in the logs of the upload `of`. `None` if that
+    /// isn't the time of an upload, or the time isn't earlier.
+    pub(in crate::backups) async fn find_zxid_in_upload(
+        &self,
+        cx: &RequestContext,
+        name: &EnsembleName,
+        of: Timestamp,
+        at: Timestamp,
+    ) -> Result<Option<Zxid>> {
+        let backups = self.visible_exact_backups(&cx.rights(), name).await?;
+        let is_named = |backup: &&ExactBackup| backup.is_upload() && backup.at == of;
+        let Some(upload) = backups.iter().find(is_named).filter(|upload| at < upload.at) else {
+            return Ok(None);
+        };
+        let last = self.read_own_logs(name, upload, Until::Time(at)).await?.last;
+        last.map(|last| Some(last.zxid)).ok_or_else(|| blocked(BackupBlocker::NotCovered))
+    }
+
+    async fn read_own_logs(
+        &self,
+        name: &EnsembleName,
+        backup: &ExactBackup,
+        until: Until,
+    ) -> Result<Surroundings> {
+        let (archive, keys) = self.exact_store().await?;
+        let files = vec![backup_key(name, backup)];
+        let read = blocking::run(move |runtime| {
+            read_surroundings(&runtime.open_series(&archive, files), &keys, until)
+        });
+        in_time(async { read.await.map_err(read_error) }).await
     }
 
     /// Returns the chain that leads to the point, or that continues it if it is a backup.

@@ -7,7 +7,6 @@ use menagerie_backup::{
     Copied, Error as FileError, Files, Keys, Manifest, RemoteFile, Summary, write_backup,
 };
 use menagerie_core::error::Result;
-use menagerie_datadir::has_reached;
 use menagerie_integrations::archive::Archive;
 use menagerie_model::{
     EnsembleName, Zxid,
@@ -121,16 +120,19 @@ impl BackupCopy<'_> {
         } else {
             Some(self.service.committed_zxid(self.name, member.name()).await.map_err(unreachable)?)
         };
-        let mut first_error = None;
-        for snapshot in files.snapshots.iter().rev().take(MAX_TRIED_SNAPSHOTS) {
+        let mut newest_error: Option<(Zxid, FileError)> = None;
+        let mut snapshots: Vec<_> =
+            files.snapshots.iter().rev().take(MAX_TRIED_SNAPSHOTS).collect();
+        // Its logs are the only way to earlier points, and an older snapshot keeps more of them.
+        if self.started.cause == BackupCause::Upload {
+            snapshots.reverse();
+        }
+        for snapshot in snapshots {
             match self.try_snapshot(member, &files, snapshot, committed.map(|(zxid, _)| zxid)).await
             {
                 Ok((_, summary))
                     if self.started.cause == BackupCause::Upload
-                        && !is_whole_upload(&files, summary.zxid) =>
-                {
-                    break;
-                }
+                        && !is_whole_upload(&files, summary.zxid) => {}
                 Ok((copied, summary)) => {
                     if self.started.cause == BackupCause::Upload {
                         check_epoch(summary.zxid).map_err(WriteFailure::Source)?;
@@ -146,12 +148,14 @@ impl BackupCopy<'_> {
                     return Ok((backup, copied));
                 }
                 Err(WriteFailure::Source(error)) if error.is_in_data() => {
-                    first_error = first_error.or(Some(error))
+                    if newest_error.as_ref().is_none_or(|(start, _)| *start < snapshot.0) {
+                        newest_error = Some((snapshot.0, error));
+                    }
                 }
                 Err(failure) => return Err(failure),
             }
         }
-        Err(WriteFailure::Source(first_error.unwrap_or(FileError::NoSnapshot)))
+        Err(WriteFailure::Source(newest_error.map_or(FileError::NoSnapshot, |(_, error)| error)))
     }
 
     async fn try_snapshot(
@@ -206,5 +210,5 @@ impl BackupCopy<'_> {
 /// Returns whether the replay has reached the newest uploaded snapshot. If not, an older one was
 /// used, and writes are missing.
 fn is_whole_upload(files: &Files, reached: Zxid) -> bool {
-    files.snapshots.last().is_some_and(|(newest, _)| has_reached(reached, *newest))
+    files.snapshots.last().is_some_and(|(newest, _)| reached.has_reached(*newest))
 }

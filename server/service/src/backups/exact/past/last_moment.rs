@@ -115,7 +115,7 @@ impl BackupService {
         let wanted = path.clone();
         let past = blocking::run(move |runtime| {
             let _permit = permit;
-            open(&runtime).read_past(wanted.as_str())
+            open(&runtime).read_past(&wanted, None)
         });
         let past = past.await.map_err(read_error)?;
         if past.znode.is_some() {

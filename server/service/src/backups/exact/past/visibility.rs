@@ -18,10 +18,7 @@ impl Visibility {
     /// `writes` is oldest first. `is_live` tells whether the same znode still exists, and can be
     /// read.
     pub fn new(version: Option<&Version>, writes: &[PastWrite], is_live: bool) -> Self {
-        let earlier_writes = writes
-            .iter()
-            .rposition(|write| write.after.is_none())
-            .map_or(0, |deletion| deletion + 1);
+        let earlier_writes = writes.partition_point(|write| write.is_of_deleted);
         let mut versions = writes[earlier_writes..]
             .iter()
             .flat_map(|write| write.before.iter().chain(&write.after))
@@ -69,6 +66,7 @@ mod tests {
             before: version(acls[0]),
             after: version(acls[1]),
             whole_at: None,
+            is_of_deleted: false,
         };
         for (acls, is_live, expected) in [
             ([None, OPEN, OPEN, OPEN], true, [true, true, true]),
@@ -78,7 +76,10 @@ mod tests {
             ([OPEN, OPEN, None, OPEN], true, [false, false, true]),
             ([OPEN, OPEN, OPEN, None], false, [false, false, false]),
         ] {
-            let writes: Vec<PastWrite> = acls.windows(2).map(write).collect();
+            let mut writes: Vec<PastWrite> = acls.windows(2).map(write).collect();
+            for (index, write) in writes.iter_mut().enumerate() {
+                write.is_of_deleted = acls[index + 1..].contains(&None);
+            }
             let visibility = Visibility::new(version(acls[3]).as_ref(), &writes, is_live);
             assert_eq!([0, 1, 2].map(|index| visibility.shows_write(index)), expected, "{acls:?}");
             assert_eq!(visibility.hides_anything, expected.contains(&false), "{acls:?}");
