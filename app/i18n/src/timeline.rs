@@ -88,7 +88,9 @@ pub fn quantity(metric: Metric, value: u32) -> String {
             format!("{} ms", decimals(metric.in_base_unit(value)))
         }
         Metric::Bytes | Metric::Heap if value > 0 => bytes(metric.in_base_unit(value) as u64),
-        Metric::Reads | Metric::Writes | Metric::NewSessions => rate(metric.in_base_unit(value)),
+        Metric::Reads | Metric::Writes | Metric::NewSessions | Metric::ExpiredSessions => {
+            rate(metric.in_base_unit(value))
+        }
         Metric::WrittenBytes => format!("{}/s", bytes(value.into())),
         _ => thousands(value.into()),
     }

@@ -4,6 +4,7 @@ pub mod activity;
 pub mod agreement;
 pub mod client;
 pub mod client_problem;
+pub mod data_loss;
 pub mod deployer;
 pub mod diagnostics;
 pub mod driver;

@@ -288,6 +288,7 @@ pub enum TenantProblem {
     /// The shared ensemble is stopped, or has no quorum.
     HostDown,
     HostAtRisk,
+    HostLostData,
     /// The shared ensemble's health is unknown, or it didn't answer the check.
     Unchecked,
     /// The members don't have the tenant's login, or its chroot is missing or refuses it.
@@ -305,9 +306,11 @@ impl TenantProblem {
     /// Returns the key of its kind of finding.
     pub const fn kind(self) -> &'static str {
         match self {
-            Self::HostGone | Self::HostDown | Self::HostAtRisk | Self::Unchecked => {
-                "shared_ensemble"
-            }
+            Self::HostGone
+            | Self::HostDown
+            | Self::HostAtRisk
+            | Self::HostLostData
+            | Self::Unchecked => "shared_ensemble",
             Self::Refused => "tenant_refused",
             Self::ChangeFails(_) => "tenant_change_fails",
             Self::OpenZnodes { .. } => "open_znodes",

@@ -17,6 +17,10 @@ pub enum Runbook {
     NoQuorum,
     TransactionTooLarge,
     DataLost,
+    DataVanished,
+    RolloutLosesData,
+    DeletedZnodes,
+    SessionsExpire,
     MemberDown,
     DataDiffers,
     Membership,
@@ -51,6 +55,10 @@ impl Runbook {
             Self::NoQuorum => "runbooks/no-quorum.md",
             Self::TransactionTooLarge => "runbooks/no-quorum.md#a-transaction-is-too-large",
             Self::DataLost => "runbooks/no-quorum.md#the-data-of-a-majority-is-lost",
+            Self::DataVanished => "runbooks/lost-data.md",
+            Self::RolloutLosesData => "runbooks/lost-data.md#a-rollout-is-about-to-lose-it",
+            Self::DeletedZnodes => "runbooks/deleted-znodes.md",
+            Self::SessionsExpire => "runbooks/client-limits.md#a-client-keeps-losing-its-session",
             Self::MemberDown => "runbooks/member-down.md",
             Self::DataDiffers => "monitoring/agreement.md",
             Self::Membership => "runbooks/membership.md",
@@ -88,7 +96,9 @@ impl Runbook {
     pub fn for_alert(alert: &Alert) -> Self {
         match &alert.evidence {
             Evidence::Finding(finding)
-                if alert.rule == Rule::Degraded || finding.is_data_difference() =>
+                if alert.rule == Rule::Degraded
+                    || finding.is_data_difference()
+                    || finding.is_loss() =>
             {
                 Self::for_finding(finding)
             }
@@ -101,6 +111,7 @@ impl Runbook {
             Rule::NoQuorum => Self::NoQuorum,
             Rule::AtRisk | Rule::MemberDown => Self::MemberDown,
             Rule::Degraded => Self::Index,
+            Rule::DataVanished => Self::DataVanished,
             Rule::Unreachable | Rule::Network | Rule::ClusterSilent => Self::Unreachable,
             Rule::Latency | Rule::Outstanding | Rule::PendingSyncs | Rule::Cpu => {
                 Self::SlowEnsemble
@@ -128,6 +139,8 @@ impl Runbook {
             Finding::NoLeader | Finding::MembersIsolated { .. } => Self::NoQuorum,
             Finding::MemberDown { .. }
             | Finding::MemberNotServing { .. }
+            | Finding::MemberLeaving { .. }
+            | Finding::MemberFarBehind { .. }
             | Finding::MemberCannotJoin { .. }
             | Finding::ImagePullFailed { .. }
             | Finding::ObjectMissing { .. } => Self::MemberDown,
@@ -139,6 +152,7 @@ impl Runbook {
             | Finding::ExternalMembers { .. }
             | Finding::ListsDiffer { .. }
             | Finding::ForeignServerList { .. }
+            | Finding::StrayHosts { .. }
             | Finding::NotInVotingView { .. }
             | Finding::VotersScaledAway { .. }
             | Finding::TwoLeaders { .. }
@@ -149,6 +163,8 @@ impl Runbook {
             | Finding::MemberUnreachable { .. }
             | Finding::LeaderUnreachable
             | Finding::KubernetesUnreachable { .. } => Self::Unreachable,
+            Finding::DataVanished { .. } => Self::DataVanished,
+            Finding::RolloutLosesData { .. } => Self::RolloutLosesData,
             Finding::MemberLags { .. } => Self::SlowEnsemble,
             Finding::HeapPressure { .. }
             | Finding::HeapAboveLimit { .. }
@@ -187,6 +203,8 @@ impl Runbook {
             ClientProblem::Refused { .. } => Self::ClientsRefused,
             ClientProblem::Growth { .. } => Self::Growth,
             ClientProblem::Jump { .. } => Self::LoadJump,
+            ClientProblem::Expiring { .. } => Self::SessionsExpire,
+            ClientProblem::Deleted { .. } => Self::DeletedZnodes,
             ClientProblem::Unserved { .. } => Self::Unserved,
         }
     }

@@ -12,7 +12,8 @@ pub fn finding_shape(finding: &Finding) -> Shape {
             Finding::MemberDown { .. }
             | Finding::ImagePullFailed { .. }
             | Finding::ObjectMissing { .. }
-            | Finding::Faulty { .. },
+            | Finding::Faulty { .. }
+            | Finding::DataVanished { .. },
             _,
         ) => Shape::Down,
         (_, Health::Healthy) => Shape::Warn,

@@ -1,12 +1,15 @@
-//! The buttons at the end of a diagnosis. A command unfolds below its button.
+//! The buttons at the end of a diagnosis. A command or a form unfolds below its button.
 
 use leptos::prelude::*;
 use menagerie_model::{
     EnsembleName,
     actions::remedy::{Purpose, Remedy},
+    ensemble::data_loss,
 };
 use menagerie_routes as routes;
-use menagerie_view::{ensemble::logs::LogQuery, znodes::change::action::ZnodeAction};
+use menagerie_view::{
+    backups::restore::RestoreChoice, ensemble::logs::LogQuery, znodes::change::action::ZnodeAction,
+};
 
 use crate::{
     adaptations::erased,
@@ -36,6 +39,15 @@ fn remedy_button(name: &EnsembleName, remedy: &Remedy) -> AnyView {
         Remedy::CleanUp(path) => routes::znode_change(name, ZnodeAction::Clear, path.as_str()),
         Remedy::CloseZnodes => routes::tenants::close(name),
         Remedy::Backups => routes::backups(name),
+        Remedy::Restore { at, path } => {
+            let choice = RestoreChoice {
+                one_path: path.is_some(),
+                path: path.as_ref().map(ToString::to_string).unwrap_or_default(),
+                ..RestoreChoice::at(*at)
+            };
+            routes::choose_restore(name, &choice)
+        }
+        Remedy::AcceptLoss => return acceptance(label, name),
         Remedy::Addresses => routes::addresses(&Default::default()),
         Remedy::Credentials => routes::credentials(&Default::default()),
         Remedy::Command(purpose, line) => return command(label, *purpose, line.clone()),
@@ -44,6 +56,30 @@ fn remedy_button(name: &EnsembleName, remedy: &Remedy) -> AnyView {
         <a class="btn s" href=href.to_string()>
             {label}
         </a>
+    })
+}
+
+fn acceptance(label: String, name: &EnsembleName) -> AnyView {
+    let text = &messages().finding;
+    erased(view! {
+        <details>
+            <summary class="btn s">
+                <Icon name=IconName::Right />
+                {label}
+            </summary>
+            <form method="post" action=routes::accept_findings().to_string() class="stack tight">
+                <p class="hint">{text.accept_loss_detail}</p>
+                <input type="hidden" name="kind" value=data_loss::KIND />
+                <input type="hidden" name="on" value=name.to_string() />
+                <label class="stack tight">
+                    {text.fleet.reason}
+                    <input class="in" name="reason" required="" maxlength="500" />
+                </label>
+                <div class="row">
+                    <button class="btn primary">{text.fleet.accept}</button>
+                </div>
+            </form>
+        </details>
     })
 }
 

@@ -18,7 +18,7 @@ groups:
         labels: {severity: warning}
         annotations: {"description":"Do: open the ensemble for the cause and the next step.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Member down"}
       - alert: ZooKeeperDegraded
-        expr: '(max by (cluster, namespace, ensemble) (menagerie_ensemble_verdict{health=~"degraded"}) unless min by (cluster, namespace, ensemble) (menagerie_member_serving) == 0) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
+        expr: '(max by (cluster, namespace, ensemble) (menagerie_ensemble_verdict{health=~"degraded"}) unless min by (cluster, namespace, ensemble) (menagerie_member_serving) == 0 unless max by (cluster, namespace, ensemble) (menagerie_ensemble_data_vanished)) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 300s
         labels: {severity: warning}
         annotations: {"description":"Do: open the ensemble for the cause and the next step.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Degraded"}
@@ -27,6 +27,11 @@ groups:
         for: 120s
         labels: {severity: warning}
         annotations: {"description":"Do: check the network and its policies between Menagerie and the pods.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Members unreachable"}
+      - alert: ZooKeeperDataVanished
+        expr: 'max by (cluster, namespace, ensemble) (menagerie_ensemble_data_vanished)'
+        for: 0s
+        labels: {severity: critical}
+        annotations: {"description":"Do: stop the clients and keep every volume. Then open the ensemble, which names the last backup.","summary":"{{ $labels.cluster }}/{{ $labels.namespace }}/{{ $labels.ensemble }}: Data has vanished"}
       - alert: ZooKeeperLatency
         expr: '(max by (cluster, namespace, ensemble) (menagerie_member_latency_seconds) > 0.01) unless on (cluster, namespace, ensemble) menagerie_ensemble_underway'
         for: 60s

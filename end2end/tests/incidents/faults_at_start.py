@@ -42,3 +42,5 @@ ROTATED = "echo $(((${HOSTNAME##*-} + 1) % 3 + 1)) >/data/myid"
 misconfigured("myids_rotated", "id_address_mismatch", "myid files", "kubernetes-retired/contrib#2925", members=3, prelude=ROTATED)
 misconfigured("java_agent_missing", "jvm_options_invalid", "JVM option", None, flags="-javaagent:/jmx-exporter.jar")
 misconfigured("tls_port_without_netty", "config_invalid", "zoo.cfg", "streamnative/charts#987", config="secureClientPort=2281")
+WITHOUT_PORT = "grep -v ^clientPort /config/zoo.cfg >/data/zoo.cfg; exec zkServer.sh start-foreground /data/zoo.cfg"
+misconfigured("no_client_port", "no_client_port", "clientPort", "31z4/zookeeper-docker#78", members=3, prelude=WITHOUT_PORT)

@@ -173,8 +173,9 @@ fn stops_members(cx: &PlanContext<'_>, steps: &[PlannedStep]) -> bool {
 /// Blocks during a Kubernetes rollout. With `OnDelete`, differing revisions only mean that a change
 /// is waiting for pods to be deleted.
 fn no_rollout(cx: &PlanContext<'_>) -> Option<Guard> {
-    let differs =
-        cx.status.findings.iter().any(|finding| matches!(finding, Finding::RolloutRunning { .. }));
+    let differs = cx.status.findings.iter().any(|finding| {
+        matches!(finding, Finding::RolloutRunning { .. } | Finding::RolloutLosesData { .. })
+    });
     let running = differs && !cx.update_strategy.is_on_delete();
     let fact = GuardFact::NoRollout { running };
     Some(if running { Guard::blocks(fact) } else { Guard::passes(fact) })

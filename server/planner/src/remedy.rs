@@ -21,12 +21,14 @@ use menagerie_model::{
     },
     ensemble::{
         client_problem::{ClientProblem, Growing, Refusal},
+        data_loss::LastBackup,
         explanation::Clue,
         finding::Finding,
         operator_problem::OperatorProblem,
         server_fault::Cure,
     },
     tenants::TenantProblem,
+    znodes::ZnodePath,
 };
 
 use self::command::{command, is_unsupported, possible_command};
@@ -44,6 +46,15 @@ pub fn for_finding(
     versions: &[VersionOffer],
     is_available: &dyn Fn(&Remedy) -> bool,
 ) -> Vec<Remedy> {
+    // No change of the members brings data back, and each could destroy the last copy.
+    if let Finding::DataVanished { loss } = finding {
+        let restore = match loss.backup {
+            LastBackup::At(at) => Remedy::Restore { at, path: None },
+            LastBackup::None | LastBackup::Unknown => command(cx, finding, versions),
+        };
+        let first = if is_available(&restore) { restore } else { command(cx, finding, versions) };
+        return [first].into_iter().chain(Some(Remedy::AcceptLoss).filter(is_available)).collect();
+    }
     let repair = can_follow_failed_change(finding).then_some(Remedy::Action(ActionKind::Repair));
     let action = repair.into_iter().chain(actions(cx, finding, versions)).find(is_available);
     // A replacement deletes data, so it never stands without the alternative.
@@ -110,6 +121,10 @@ fn client_pages(
         ClientProblem::SequenceEnds { .. } | ClientProblem::VersionEnds { .. } => {
             [path.map(Remedy::Znode), None]
         }
+        ClientProblem::Deleted { whole_at, .. } => {
+            let path = Some(path.unwrap_or_else(ZnodePath::root));
+            [Some(Remedy::Restore { at: *whole_at, path }), Some(Remedy::Clients)]
+        }
         ClientProblem::Refused { reason: Refusal::LaterZxid | Refusal::Login, .. } => {
             [Some(Remedy::Logs(String::new())), None]
         }
@@ -125,6 +140,7 @@ fn client_pages(
         ClientProblem::EphemeralPaths { .. }
         | ClientProblem::Refused { .. }
         | ClientProblem::Growth { .. }
+        | ClientProblem::Expiring { .. }
         | ClientProblem::Jump { .. } => [Some(Remedy::Clients), None],
     };
     pages.into_iter().flatten().filter(is_available).collect()
@@ -279,9 +295,10 @@ fn page(cx: &PlanContext<'_>, finding: &Finding) -> Option<Remedy> {
         Finding::NoLeader | Finding::TwoLeaders { .. } => Some(Remedy::Logs(String::new())),
         Finding::ConnectionsNearLimit { .. } => Some(Remedy::Clients),
         Finding::TlsOnly { .. } => Some(Remedy::Credentials),
-        Finding::Address { .. } => Some(Remedy::Addresses),
+        Finding::Address { .. } | Finding::StrayHosts { .. } => Some(Remedy::Addresses),
         Finding::VolumeDeleted { .. }
         | Finding::DataInPods { .. }
+        | Finding::RolloutLosesData { .. }
         | Finding::Owner { problem: OperatorProblem::EphemeralData { .. }, .. } => {
             Some(Remedy::Backups)
         }

@@ -10,6 +10,7 @@ mod create;
 mod earlier;
 mod exact;
 mod file;
+mod loss;
 mod mode;
 mod overdue;
 mod replaced;
@@ -221,6 +222,11 @@ impl BackupService {
             });
         }
         backups
+    }
+
+    pub(crate) fn has_backups(&self, status: &EnsembleStatus) -> bool {
+        self.newest_exact_backup(&status.uid).is_some()
+            || self.cache.latest.borrow().get(&status.name).is_some_and(|all| all.last.is_some())
     }
 
     /// Returns the summary for an ensemble's page, or `None` if the ensemble isn't backed up and

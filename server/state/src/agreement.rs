@@ -12,6 +12,7 @@
 use menagerie_core::observed::{MismatchTrend, ProbeState, Split};
 use menagerie_model::{
     EnsembleStatus, Member, MyId, Timestamp, Zxid,
+    ensemble::data_loss::DataLoss,
     ensemble::{
         agreement::{Comparison, Difference, is_majority},
         explanation::{Clue, ClueSource, Explanation},
@@ -53,10 +54,12 @@ struct Proof {
     groups: Vec<Vec<MyId>>,
 }
 
-/// The results of an ensemble's comparisons.
+/// The results of an ensemble's comparisons, and the data that it has lost.
 #[derive(Clone, Debug, Default)]
 pub struct DataEvidence {
     pub difference: Difference,
+    /// No comparison ends it.
+    pub loss: Option<DataLoss>,
     proof: Option<Proof>,
     /// The latest comparison that found a difference.
     pub(crate) split: Option<Split>,

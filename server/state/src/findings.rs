@@ -12,6 +12,8 @@ pub(crate) mod clients;
 mod forecasts;
 mod orphaned_voters;
 mod risks;
+mod rollout;
+mod sync;
 
 use std::collections::BTreeMap;
 
@@ -84,6 +86,8 @@ pub(super) fn collect(
         }
     }
     findings.extend(evidence.findings(views, leader));
+    findings.extend(evidence.loss.map(|loss| Finding::DataVanished { loss }));
+    findings.extend(addresses::check_hosts(observed));
     findings.extend(check_versions(views));
     findings.extend(check_membership(observed, views, reported, now));
     findings.extend(projection::external_voters_finding(views, reported));
@@ -93,7 +97,7 @@ pub(super) fn collect(
     findings.extend(check_services(observed));
     findings.extend(check_storage(observed, views));
     findings.extend(check_size(views));
-    findings.extend(check_template(observed));
+    findings.extend(rollout::check(observed, views));
     findings.extend(check_settings(observed));
     findings.extend(check_setup(observed, views, leader, now));
     findings.extend(risks::check_memory(observed, views, now));
@@ -108,6 +112,9 @@ pub(super) fn collect(
         explained: Vec::new(),
     };
     let mut explanations = causes::explain(scene, &mut findings);
+    if !findings.iter().any(Finding::is_root_cause) {
+        findings.extend(sync::check(views, leader.is_some(), now));
+    }
     explanations.extend(
         findings
             .iter()
@@ -123,17 +130,41 @@ pub(super) fn collect(
         &mut findings,
         &mut explanations,
     );
+    findings.sort_by_key(|finding| rank(finding, leader.is_some()));
     (findings, explanations)
+}
+
+/// Puts data first. Without a leader, the outage goes before data that has vanished earlier.
+const fn rank(finding: &Finding, has_leader: bool) -> u8 {
+    match finding {
+        Finding::RolloutLosesData { .. } => 0,
+        Finding::DataVanished { .. } if has_leader => 1,
+        // It is the cause of the members that are missing.
+        Finding::VotersScaledAway { .. } => 2,
+        _ if finding.is_root_cause()
+            || finding.severity().needs_attention() && !finding.is_loss() =>
+        {
+            3
+        }
+        Finding::Stopped { .. } => 3,
+        Finding::DataVanished { .. } => 4,
+        _ => 5,
+    }
 }
 
 /// Drops the findings that don't apply to this health.
 ///
-/// A stopped ensemble reports only that it is stopped or that its cluster is unreachable. An
-/// ensemble that can't be polled isn't reported as leaderless.
+/// A stopped ensemble reports only that it is stopped, that its cluster is unreachable, or that it
+/// has lost data. An ensemble that can't be polled isn't reported as leaderless.
 pub(super) fn filter_by_health(health: Health, mut findings: Vec<Finding>) -> Vec<Finding> {
     if health == Health::Stopped {
         findings.retain(|finding| {
-            matches!(finding, Finding::KubernetesUnreachable { .. } | Finding::Stopped { .. })
+            matches!(
+                finding,
+                Finding::KubernetesUnreachable { .. }
+                    | Finding::Stopped { .. }
+                    | Finding::DataVanished { .. }
+            )
         });
     }
     if health == Health::Unknown {
@@ -183,6 +214,9 @@ fn check_member(view: &MemberView<'_>, has_leader: bool, now: Timestamp) -> Opti
         // The member runs elsewhere. One finding covers all such members.
         MemberState::Unknown if member.facts.is_none() => None,
         MemberState::Unknown => Some(Finding::MemberUnreachable { myid, pod, since }),
+        state if votes && state.is_serving() && !member.keeps_serving() => {
+            Some(Finding::MemberLeaving { myid, pod })
+        }
         MemberState::Follower if has_leader && !votes => {
             Some(Finding::NotInVotingView { myid, pod })
         }
@@ -227,21 +261,6 @@ fn check_stopped(observed: &ObservedEnsemble) -> Option<Finding> {
         members: stopped.members,
         since: stopped.since,
         by: stopped.by.clone(),
-    })
-}
-
-/// Reports a new pod template that Kubernetes is rolling out or, with `OnDelete`, that is waiting
-/// for a restart.
-fn check_template(observed: &ObservedEnsemble) -> Option<Finding> {
-    if observed.outdated > 0 {
-        return Some(Finding::RestartNeeded { waiting: observed.outdated });
-    }
-    // With `OnDelete` this only means that the controller hasn't observed the latest change yet. It
-    // replaces no pods.
-    let is_rolling = observed.rolling_out && !observed.update_strategy.is_on_delete();
-    is_rolling.then_some(Finding::RolloutRunning {
-        updated: observed.updated_replicas,
-        replicas: observed.replicas,
     })
 }
 

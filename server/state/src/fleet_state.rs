@@ -17,7 +17,8 @@ use std::{
 
 use menagerie_core::observed::{ObservedEnsemble, StoredConfig};
 use menagerie_model::{
-    EnsembleKind, EnsembleName, EnsembleStatus, Health, Timestamp, ensemble::finding::Finding,
+    EnsembleKind, EnsembleName, EnsembleStatus, Health, Timestamp, Uid,
+    ensemble::{data_loss::DataLoss, finding::Finding},
     timeline::past::PastState,
 };
 use parking_lot::{Mutex, MutexGuard, RwLock};
@@ -48,6 +49,8 @@ pub struct FleetState {
     ensembles: RwLock<Ensembles>,
     /// The results of comparisons, by ensemble. It is loaded before the ensembles are listed.
     evidence: RwLock<HashMap<EnsembleName, EvidenceEntry>>,
+    /// The data that ensembles have lost, by UID. `None` until Postgres has answered.
+    losses: RwLock<Option<HashMap<Uid, DataLoss>>>,
     /// The clusters whose first full listing has been applied.
     listed: RwLock<HashSet<String>>,
     /// The clusters whose pods are still being listed, and since when.
@@ -225,7 +228,8 @@ impl FleetState {
                     now,
                 ));
             }
-            let evidence = self.evidence_of(name, &entry.observed.uid);
+            let mut evidence = self.evidence_of(name, &entry.observed.uid);
+            evidence.loss = self.loss_of(&entry.observed.uid);
             let mut status = project(
                 &entry.observed,
                 &entry.probes,
@@ -310,20 +314,20 @@ impl FleetState {
 }
 
 /// Withdraws all that was concluded from missing pods. Keeps the finding that says why they can't
-/// be listed.
+/// be listed, and a loss of data.
 fn without_pod_verdict(mut status: EnsembleStatus, since: Timestamp) -> EnsembleStatus {
     if status.health == Health::Stopped {
         return status;
     }
     let mut findings = std::mem::take(&mut status.findings);
-    findings.retain(|finding| matches!(finding, Finding::KubernetesUnreachable { .. }));
+    findings.retain(|finding| {
+        matches!(finding, Finding::KubernetesUnreachable { .. } | Finding::DataVanished { .. })
+    });
     EnsembleStatus { findings, ..status.unknown_since(since) }
 }
 
 #[cfg(test)]
 mod tests {
-    use menagerie_model::Uid;
-
     use super::*;
     use crate::projection::fixtures::ensemble;
 

@@ -20,6 +20,7 @@ mod poll_requests;
 pub mod projection;
 mod status_table;
 pub mod timeline;
+mod tree_watch;
 mod verdict;
 
 pub use change::differs;
@@ -34,3 +35,4 @@ pub use projection::fixtures;
 pub use projection::{LEADER_LOSS_TIMEOUT_S, project};
 
 pub use status_table::{Revision, Row, StatusTable};
+pub use tree_watch::TreeWatch;

@@ -84,6 +84,10 @@ pub(super) fn detect(
             is_expected_outage || is_trial(status, operation) || maintenance.affects_all_members();
         return is_expected.then_some(maintenance);
     }
+    // Whatever others do then is no ordinary work.
+    if status.data_loss().is_some() {
+        return None;
+    }
     let was_killed =
         status.findings.iter().any(|finding| matches!(finding, Finding::OomKilled { .. }));
     // An ensemble that has served has a committed configuration, so it isn't being created.
@@ -134,6 +138,7 @@ fn is_real_failure(finding: &Finding) -> bool {
         },
         Finding::MemberCannotJoin { .. }
         | Finding::TwoLeaders { .. }
+        | Finding::RolloutLosesData { .. }
         | Finding::LeaderUnreachable
         | Finding::TlsOnly { .. }
         | Finding::KubernetesUnreachable { .. } => true,

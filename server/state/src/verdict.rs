@@ -24,10 +24,13 @@ pub fn health(is_stopped: bool, status: &QuorumStatus, findings: &[Finding]) -> 
     }
     let is_inconsistent =
         findings.iter().any(|finding| finding.is_split() || finding.is_data_difference());
+    let may_lose_data =
+        findings.iter().any(|finding| matches!(finding, Finding::RolloutLosesData { .. }));
     let is_voter_missing = status.quorum.serving < status.quorum.voters;
     // `None` means that the quorum depends on terminating members, which keep it only briefly.
     let next_loss_stops_writes = is_voter_missing && status.fault_tolerance.unwrap_or(0) == 0;
     if is_inconsistent
+        || may_lose_data
         || next_loss_stops_writes
         || findings.iter().any(Finding::leaves_clients_unserved)
     {

@@ -4,5 +4,6 @@ mod client_session;
 mod configuration;
 mod confirmed_workload;
 mod data_difference;
+mod data_loss;
 mod recreation;
 pub(crate) mod status_link;

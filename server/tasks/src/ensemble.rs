@@ -5,6 +5,7 @@ pub mod certificates;
 pub mod client_checks;
 pub mod committed_config;
 pub mod crash_log;
+pub mod data_loss;
 pub mod default_password;
 pub mod diagnostics;
 pub mod formed;

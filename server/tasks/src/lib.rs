@@ -82,6 +82,7 @@ async fn run_database_tasks(services: Services, stop: CancellationToken) {
         clusters::added::run(services.clone(), stop.clone()),
         addresses::run(services.clone(), stop.clone()),
         ensemble::agreement::run(services.clone(), stop.clone()),
+        ensemble::data_loss::run(services.clone(), stop.clone()),
         operations::engine::run(services.clone(), stop.clone()),
         operations::run(services.clone(), stop.clone()),
         ensemble::recreations::run(services.clone(), stop.clone()),

@@ -38,7 +38,7 @@ pub(crate) async fn ensure_first_admin(services: &Services, stop: &CancellationT
     match &services.config.first_admin {
         Some(admin) => retry(stop, || services.accounts.ensure_first_admin(admin)).await,
         None => retry(stop, || log_setup_link(services)).await,
-    }
+    };
 }
 
 async fn log_setup_link(services: &Services) -> Result<()> {
@@ -59,20 +59,20 @@ const LOG_REPEAT_INTERVAL: Duration = Duration::from_mins(10);
 
 /// Retries until `attempt` succeeds or `stop` is cancelled. Logs each distinct cause, because a
 /// server that is reachable again may still refuse.
-pub(crate) async fn retry<F: Future<Output = Result<()>>>(
+pub(crate) async fn retry<T, F: Future<Output = Result<T>>>(
     stop: &CancellationToken,
     attempt: impl Fn() -> F,
-) {
+) -> Option<T> {
     let mut logged_at: HashMap<String, Instant> = HashMap::new();
-    while let Err(error) = attempt().await {
-        let cause = error.chain();
+    loop {
+        let cause = match attempt().await {
+            Ok(value) => return Some(value),
+            Err(error) => error.chain(),
+        };
         if logged_at.get(&cause).is_none_or(|at| at.elapsed() > LOG_REPEAT_INTERVAL) {
             warn!("{cause}; trying again every {} s", RETRY_DELAY.as_secs());
             logged_at.insert(cause, Instant::now());
         }
-        tokio::select! {
-            () = stop.cancelled() => return,
-            () = sleep(RETRY_DELAY) => {}
-        }
+        stop.run_until_cancelled(sleep(RETRY_DELAY)).await?;
     }
 }

@@ -1,5 +1,6 @@
 //! Ensembles outside Kubernetes, on real servers of every release.
 
+mod incidents;
 mod management;
 mod trees;
 mod visibility;
@@ -37,6 +38,16 @@ impl Fixture {
         let server = TestServer::start(config).await;
         server.sign_in().await;
         Self { admin: api_client(&server, "admin", "*").await, server, database }
+    }
+
+    /// Replaces the server with another on the same database.
+    async fn restart(&mut self, change: impl FnOnce(&mut menagerie_core::config::Config)) {
+        self.server.stop();
+        let mut config = config(&self.database.url(), Vec::new());
+        change(&mut config);
+        self.server = TestServer::start(config).await;
+        self.server.sign_in().await;
+        self.admin = self.admin.with_url(&self.server.url);
     }
 
     async fn add(&self, body: Value) {

@@ -51,6 +51,15 @@ impl Machines {
     }
 
     pub fn spawn_with_ids(ids: &[u16], configure: impl Fn(SocketAddr) -> ServerConfig) -> Self {
+        Self::spawn_half_grown(ids, ids.len(), configure)
+    }
+
+    /// The first `old` servers list only each other.
+    pub fn spawn_half_grown(
+        ids: &[u16],
+        old: usize,
+        configure: impl Fn(SocketAddr) -> ServerConfig,
+    ) -> Self {
         let name = format!("machines-{}", uuid::Uuid::now_v7());
         let addresses = LoopbackEnsemble::new(&name);
         let line = |(ordinal, id)| {
@@ -60,9 +69,10 @@ impl Machines {
                 addresses.address(ordinal)
             )
         };
-        let list: String =
-            if ids.len() > 1 { (0..).zip(ids).map(line).collect() } else { String::new() };
         let to_config = |(ordinal, id): (u8, &u16)| {
+            let listed = if usize::from(ordinal) < old { &ids[..old] } else { ids };
+            let list: String =
+                if ids.len() > 1 { (0..).zip(listed).map(line).collect() } else { String::new() };
             let ip = addresses.address(ordinal);
             let mut config = configure((ip, 2181).into());
             let own = format!(

@@ -98,7 +98,7 @@ pub struct SeriesLine {
     pub myid: u16,
     /// `latency`, `fsync` and `canary` in milliseconds, `bytes` and `heap` in bytes, `outstanding`,
     /// `lag`, `connections`, `znodes`, `watches`, `ephemerals`, and per second `reads`, `writes`,
-    /// `written_bytes` and `new_sessions`.
+    /// `written_bytes`, `new_sessions` and `expired_sessions`.
     #[schema(value_type = String)]
     pub metric: Metric,
     /// One value per step; null if nothing was measured.

@@ -63,6 +63,7 @@ pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
     let mut synced_followers = None;
     let mut connects = None;
     let mut reads = 0;
+    let mut expiries = 0;
     let mut paths: BTreeMap<&str, PathCounters> = BTreeMap::new();
     for (key, value) in pairs {
         match key {
@@ -73,6 +74,7 @@ pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
             "digest_mismatches_count" => mntr.digest_mismatches = parse_count(value),
             "approximate_data_size" => mntr.data_size = parse_count(value),
             "watch_count" => mntr.watches = parse_count(value),
+            "znode_count" => mntr.znodes = parse_count(value),
             "ephemerals_count" => mntr.ephemerals = parse_count(value),
             "open_file_descriptor_count" => mntr.open_fds = parse_count(value),
             "max_file_descriptor_count" => mntr.load.max_fds = parse_count(value),
@@ -87,6 +89,7 @@ pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
                 }
             }
             "connection_rejected" => add(&mut mntr.load.signals.rejected_connections, value),
+            "stale_sessions_expired" => add(&mut expiries, value),
             "connection_request_count" => connects = parse_count(value),
             "sum_readlatency" | "sum_updatelatency" | "readlatency_sum" | "updatelatency_sum" => {
                 add(&mut mntr.load.requests.get_or_insert_default().ms, value)
@@ -109,6 +112,7 @@ pub fn from_pairs<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Mntr {
         writes: total(|path| path.activity.writes),
         written_bytes: total(|path| path.activity.written_bytes),
         connects,
+        expiries,
     });
     mntr.load.signals.quota_rejections = total(|path| path.quota_rejections);
     mntr.load.signals.quota_edits = paths.get("zookeeper").map_or(0, |path| path.activity.writes);
@@ -197,6 +201,7 @@ mod tests {
             synced_non_voting: Some(0),
             digest_mismatches: Some(0),
             data_size: Some(224_633_983),
+            znodes: Some(200_021),
             watches: Some(2),
             ephemerals: Some(6),
             open_fds: Some(50),
@@ -211,6 +216,7 @@ mod tests {
                     writes: 1_725,
                     written_bytes: 24_716,
                     connects: 3,
+                    expiries: 3,
                 }),
                 ..Load::default()
             },
@@ -244,7 +250,13 @@ mod tests {
             );
             assert_eq!(
                 mntr.load.activity,
-                Some(Activity { reads: 8, writes: 7, written_bytes: 203, connects: 10 })
+                Some(Activity {
+                    reads: 8,
+                    writes: 7,
+                    written_bytes: 203,
+                    connects: 10,
+                    expiries: 0
+                })
             );
             assert_eq!(
                 mntr.load.signals,

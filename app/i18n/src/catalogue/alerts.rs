@@ -166,6 +166,7 @@ const fn rule(rule: Rule) -> &'static str {
         Rule::MemberDown => text!("Member down", "成员宕机"),
         Rule::Degraded => text!("Degraded", "降级"),
         Rule::Unreachable => text!("Members unreachable", "无法连接成员"),
+        Rule::DataVanished => text!("Data has vanished", "数据消失"),
         Rule::Latency => text!("High latency", "延迟过高"),
         Rule::Outstanding => text!("Outstanding requests", "请求积压"),
         Rule::PendingSyncs => text!("Pending syncs", "sync 请求积压"),
@@ -200,6 +201,11 @@ const fn advice(rule: Rule) -> &'static str {
                 "打开集群页面查看原因和下一步。"
             )
         }
+        Rule::DataVanished => text!(
+            "stop the clients and keep every volume. Then open the ensemble, which names the last \
+             backup.",
+            "停止客户端并保留所有卷，然后打开集群页面查看最近的备份。"
+        ),
         Rule::Unreachable | Rule::Network => {
             text!(
                 "check the network and its policies between Menagerie and the pods.",

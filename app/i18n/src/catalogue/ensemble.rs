@@ -3,6 +3,7 @@ mod advice;
 pub(super) mod client_problem;
 pub(super) mod clients;
 pub(super) mod connect;
+mod data_loss;
 mod explanation;
 pub(super) mod finding;
 pub(super) mod health;

@@ -67,6 +67,7 @@ pub const TIMELINE: TimelineMessages = TimelineMessages {
         Metric::Watches => text!("Watches", "监听数"),
         Metric::Ephemerals => text!("Ephemeral znodes", "临时 znode"),
         Metric::NewSessions => text!("New sessions", "新会话"),
+        Metric::ExpiredSessions => text!("Expired sessions", "过期会话"),
         Metric::Canary => text!("Canary session", "探测会话耗时"),
     },
     role: |role| match role {

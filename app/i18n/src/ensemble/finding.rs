@@ -49,6 +49,7 @@ pub struct FindingMessages {
     pub remedy: fn(&Remedy) -> String,
     /// The warning before running a command.
     pub command_note: fn(Purpose) -> String,
+    pub accept_loss_detail: &'static str,
     /// The link from the verdict to the ensemble's firing alerts.
     pub firing_alerts: fn(u32) -> String,
     /// Takes the number of accepted findings.

@@ -11,6 +11,8 @@ const ELECTION_MS: i64 = 30_000;
 
 pub enum Headline<'a> {
     Maintenance(Maintenance),
+    DataVanished(Timestamp),
+    RolloutLosesData,
     TwoLeaders(&'a [MyId]),
     SeparateServers,
     /// The members have a quorum, but none serves a new client.
@@ -34,6 +36,11 @@ impl<'a> Headline<'a> {
     pub fn choose(status: &'a EnsembleStatus) -> Self {
         if let Some(maintenance) = status.maintenance {
             return Self::Maintenance(maintenance);
+        }
+        match status.cause() {
+            Some(Finding::DataVanished { loss }) => return Self::DataVanished(loss.after.at),
+            Some(Finding::RolloutLosesData { .. }) => return Self::RolloutLosesData,
+            _ => {}
         }
         if let Some(split) = status.findings.iter().find(|finding| finding.is_split()) {
             return if let Finding::TwoLeaders { members } = split {
@@ -120,6 +127,9 @@ pub enum Advice<'a> {
 
 impl<'a> Advice<'a> {
     pub fn choose(status: &'a EnsembleStatus, now: Timestamp) -> Self {
+        if let Some(loss) = status.cause().filter(|cause| cause.is_loss()) {
+            return Self::FixRootCause(loss);
+        }
         if let Some((voters, object)) = status.scaled_below_quorum() {
             return Self::ScaleBack { voters, object };
         }
@@ -193,7 +203,11 @@ pub enum Avoid {
 impl Avoid {
     pub fn choose(status: &EnsembleStatus) -> Self {
         match status.health {
-            _ if status.findings.iter().any(Finding::is_split) => Self::AnyDisruption,
+            _ if status.findings.iter().any(Finding::is_split)
+                || status.cause().is_some_and(Finding::is_loss) =>
+            {
+                Self::AnyDisruption
+            }
             Health::NoQuorum
                 if status.scaled_below_quorum().is_some()
                     || status.findings.iter().any(Finding::is_root_cause) =>

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::ActionKind;
 use crate::{
-    MyId,
+    MyId, Timestamp,
     ensemble::{explanation::Explanation, finding::Finding, server_fault::Cure},
     znodes::ZnodePath,
 };
@@ -38,6 +38,13 @@ pub enum Remedy {
     /// The closing of a tenant's open znodes.
     CloseZnodes,
     Backups,
+    /// The restore of this moment: of one subtree, or else of everything.
+    Restore {
+        at: Timestamp,
+        path: Option<ZnodePath>,
+    },
+    /// Going on without the data that has vanished.
+    AcceptLoss,
     Credentials,
     /// The page of the ensembles outside Kubernetes.
     Addresses,
@@ -72,6 +79,8 @@ impl Remedy {
             | Self::CleanUp(_)
             | Self::CloseZnodes
             | Self::Backups
+            | Self::Restore { .. }
+            | Self::AcceptLoss
             | Self::Credentials
             | Self::Addresses
             | Self::Command(..) => None,
@@ -87,6 +96,7 @@ pub enum Purpose {
     SetImage,
     Resume,
     ClearRestartTrigger,
+    HoldRollout,
     Edit,
     ReadLogs,
     DescribePods,
@@ -110,6 +120,7 @@ impl Purpose {
                 | Self::SetImage
                 | Self::Resume
                 | Self::ClearRestartTrigger
+                | Self::HoldRollout
                 | Self::Edit
         )
     }

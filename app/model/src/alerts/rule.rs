@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator, IntoStaticStr, VariantArray};
 
-use crate::ensemble::{client_problem::ClientProblem, gauge::Gauge};
+use crate::ensemble::{client_problem::ClientProblem, data_loss, gauge::Gauge};
 
 /// An alert rule. Among the first five, the most severe supersedes the others.
 ///
@@ -30,6 +30,7 @@ pub enum Rule {
     MemberDown,
     Degraded,
     Unreachable,
+    DataVanished,
     Latency,
     #[serde(rename = "outstanding_requests")]
     Outstanding,
@@ -98,6 +99,7 @@ impl Rule {
             Self::MemberDown => ("member_down", Warning, 60, None),
             Self::Degraded => ("degraded", Warning, 300, None),
             Self::Unreachable => ("unreachable", Warning, 120, None),
+            Self::DataVanished => (data_loss::KIND, Critical, 0, None),
             Self::Latency => ("latency", Warning, 60, Some((Gauge::Latency, 10))),
             Self::Outstanding => {
                 ("outstanding_requests", Warning, 60, Some((Gauge::Outstanding, 10)))

@@ -12,6 +12,8 @@ pub struct Activity {
     pub written_bytes: u64,
     /// The requests to this member for a session, new or resumed, also those that it refused.
     pub connects: u64,
+    /// The sessions that this member has expired. In an ensemble, the leader does that.
+    pub expiries: u64,
 }
 
 impl Activity {
@@ -22,6 +24,7 @@ impl Activity {
             writes: self.writes.checked_sub(earlier.writes)?,
             written_bytes: self.written_bytes.checked_sub(earlier.written_bytes)?,
             connects: self.connects.checked_sub(earlier.connects)?,
+            expiries: self.expiries.checked_sub(earlier.expiries)?,
         })
     }
 
@@ -34,6 +37,7 @@ impl Activity {
             writes: rate(self.writes),
             written_bytes: rate(self.written_bytes),
             connects: rate(self.connects),
+            expiries: rate(self.expiries),
         })
     }
 }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, VariantArray};
 
 use crate::{
-    MyId,
+    MyId, Timestamp,
     ensemble::{explanation::Clue, gauge::Gauge},
     znodes::{change::QuotaLimit, usage::PACKET_LIMIT},
 };
@@ -60,6 +60,23 @@ pub enum ClientProblem {
         of: LoadKind,
         from: u32,
         to: u32,
+    },
+    /// A large part of the tree was deleted within minutes. The counts leave out queues, locks and
+    /// ephemeral znodes, and are estimates for a large tree.
+    Deleted {
+        znodes: u64,
+        of: u64,
+        /// When the tree was last seen whole.
+        whole_at: Timestamp,
+    },
+    /// In the last 15 minutes, this many sessions have expired, and `ended` sessions of one client
+    /// have gone. At least three of those must be among the expired.
+    Expiring {
+        expired: u32,
+        ended: u32,
+        timeout_ms: u32,
+        /// Whether the ensemble was healthy throughout.
+        was_healthy: bool,
     },
     /// A member answers polls, but the canary's sessions with it keep failing. `None` stands for
     /// every member that answers.
@@ -113,12 +130,14 @@ impl ClientProblem {
             Self::Refused { reason: Refusal::TooManyConnections, .. } => "connections_refused",
             Self::Growth { .. } => "keeps_growing",
             Self::Jump { .. } => "load_jump",
+            Self::Deleted { .. } => "mass_deletion",
+            Self::Expiring { .. } => "sessions_expire",
             Self::Unserved { .. } => "clients_unserved",
         }
     }
 
-    /// Returns the gauge that measures it, and the value. A jump is no reason for an alert, and
-    /// failing sessions change the health.
+    /// Returns the gauge that measures it, and the value. A jump, a deletion or one client's
+    /// expiries are no reason for an alert, and failing sessions change the health.
     pub fn measure(self) -> Option<(Gauge, f64)> {
         let percent = |part: u64, whole: u64| part as f64 * 100.0 / whole.max(1) as f64;
         Some(match self {
@@ -136,7 +155,10 @@ impl ClientProblem {
             Self::Quota { used, limit, .. } => (Gauge::Quota, percent(used, limit)),
             Self::Refused { attempts, .. } => (Gauge::Refusals, attempts.into()),
             Self::Growth { hours_left, .. } => (Gauge::HeapLeft, f64::from(hours_left) / 24.0),
-            Self::Jump { .. } | Self::Unserved { .. } => return None,
+            Self::Jump { .. }
+            | Self::Deleted { .. }
+            | Self::Expiring { .. }
+            | Self::Unserved { .. } => return None,
         })
     }
 }

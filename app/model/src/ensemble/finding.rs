@@ -7,10 +7,11 @@ mod kind;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Health, MyId, ServerFault, Timestamp,
+    Health, MyId, ServerFault, Timestamp, Zxid,
     addresses::AddressProblem,
     ensemble::{
         client_problem::ClientProblem,
+        data_loss::DataLoss,
         heap,
         operator_problem::OperatorProblem,
         release::{KnownIssue, vulnerabilities},
@@ -35,6 +36,11 @@ pub enum Finding {
         pod: String,
         votes: bool,
         since: Option<Timestamp>,
+    },
+    /// A voter still serves, but its pod is being deleted.
+    MemberLeaving {
+        myid: MyId,
+        pod: String,
     },
     /// The ensemble has a leader, but a running member keeps retrying to join for longer than that
     /// normally takes. `ready` is the pod's readiness.
@@ -105,6 +111,17 @@ pub enum Finding {
     ForeignServerList {
         ensemble: String,
     },
+    /// The connect string names these hosts, and nothing shows that they are members.
+    StrayHosts {
+        hosts: Vec<String>,
+    },
+    /// A member has kept failing to join, and was last seen far behind member `ahead`.
+    MemberFarBehind {
+        myid: MyId,
+        zxid: Zxid,
+        ahead: MyId,
+        ahead_zxid: Zxid,
+    },
     /// A member can't be polled, but Kubernetes doesn't report it as down.
     MemberUnreachable {
         myid: MyId,
@@ -159,6 +176,15 @@ pub enum Finding {
     DigestDiffers {
         myid: MyId,
         transactions: u64,
+    },
+    /// The ensemble serves again with an older zxid, or with much less data. It lasts until a
+    /// restore, or until someone accepts it.
+    DataVanished {
+        loss: DataLoss,
+    },
+    /// A rollout that Menagerie didn't start will replace the only members that have the data.
+    RolloutLosesData {
+        members: Vec<MyId>,
     },
     /// A single server tolerates no failure.
     SingleMember,
@@ -421,6 +447,11 @@ impl Finding {
         matches!(self, Finding::MemberDiverged { .. } | Finding::DataDisputed { .. })
     }
 
+    /// Returns whether data has vanished, or is about to. That goes before any other finding.
+    pub const fn is_loss(&self) -> bool {
+        matches!(self, Finding::DataVanished { .. } | Finding::RolloutLosesData { .. })
+    }
+
     /// Returns the nearest release without this finding, if an upgrade can fix it.
     pub fn fixed_release(&self) -> Option<&'static str> {
         match self {
@@ -447,6 +478,7 @@ impl Finding {
             | Finding::DataDisputed { .. }
             | Finding::ZnodeCountDiffers { .. }
             | Finding::DigestDiffers { .. } => Health::NoQuorum,
+            Finding::RolloutLosesData { .. } => Health::AtRisk,
             Finding::LeaderUnreachable
             | Finding::MemberUnreachable { .. }
             | Finding::TlsOnly { .. }
@@ -465,6 +497,7 @@ impl Finding {
             Finding::SingleMember
             | Finding::EvenVoters { .. }
             | Finding::MixedVersions { .. }
+            | Finding::StrayHosts { .. }
             | Finding::RolloutRunning { .. }
             | Finding::RestartNeeded { .. }
             | Finding::SettingsPending { .. }
@@ -488,7 +521,7 @@ impl Finding {
             Finding::Tenant { problem } => match problem {
                 TenantProblem::HostGone | TenantProblem::HostDown => Health::NoQuorum,
                 TenantProblem::HostAtRisk | TenantProblem::Refused => Health::AtRisk,
-                TenantProblem::ChangeFails(_) => Health::Degraded,
+                TenantProblem::ChangeFails(_) | TenantProblem::HostLostData => Health::Degraded,
                 TenantProblem::Unchecked => Health::Unknown,
                 TenantProblem::OpenZnodes { .. } | TenantProblem::NotIsolated => Health::Healthy,
             },

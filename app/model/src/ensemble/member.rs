@@ -9,6 +9,7 @@ use crate::{
     Timestamp, Uid, VoterState, Zxid,
     ensemble::{
         activity::{Activity, PathCounters, Signals},
+        data_loss::TreeSample,
         diagnostics::Diagnostics,
         storage::Storage,
     },
@@ -135,6 +136,9 @@ pub struct Mntr {
     pub watches: Option<u64>,
     /// `zk_ephemerals_count`.
     pub ephemerals: Option<u64>,
+    /// `zk_znode_count`, which is of the same moment as `ephemerals`.
+    #[serde(skip)]
+    pub znodes: Option<u64>,
     /// `zk_open_file_descriptor_count`.
     pub open_fds: Option<u64>,
     /// Only used for history and alerts, so it isn't sent to pages.
@@ -362,6 +366,21 @@ impl Member {
         } else {
             None
         }
+    }
+
+    /// Returns the size of the member's tree, if it is serving or read-only.
+    pub fn tree_sample(&self) -> Option<TreeSample> {
+        let Observation { value: srvr, at, .. } = self.current_srvr()?;
+        // An earlier response may be of another tree.
+        let mntr = self.mntr.as_ref().filter(|mntr| Some(mntr.at) >= self.since);
+        let persistent =
+            mntr.and_then(|mntr| mntr.value.znodes?.checked_sub(mntr.value.ephemerals?));
+        Some(TreeSample {
+            at: *at,
+            zxid: srvr.zxid,
+            znodes: srvr.znodes,
+            persistent: persistent.map(|persistent| persistent.min(srvr.znodes)),
+        })
     }
 
     /// Returns the number of clients if the member is serving or read-only.

@@ -118,6 +118,8 @@ pub enum ServerFault {
     /// The StatefulSet creates no further pod until this one is Ready, and its readiness probe
     /// fails.
     AwaitsReadyPod { pod: String },
+    /// The server has joined the quorum, but its configuration has no client port.
+    NoClientPort,
 }
 
 /// The kind of change that ends a fault.
@@ -174,6 +176,7 @@ impl ServerFault {
             Self::TransactionTooLarge { .. } => (SERVER, Cure::Setting, Lasting),
             Self::DataForbidden
             | Self::AdminPortTaken
+            | Self::NoClientPort
             | Self::JvmOptionsInvalid
             | Self::ClassMissing => (SERVER, Cure::Definition, Lasting),
             Self::EpochAhead

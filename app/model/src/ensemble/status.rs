@@ -11,6 +11,7 @@ use crate::{
     EnsembleName, Health, Maintenance, Member, MemberState, MyId, Quorum, QuorumBar, ServerFault,
     Timestamp, Uid, VoterState, Votes,
     ensemble::{
+        data_loss::DataLoss,
         deployer::Deployer,
         driver::{DriverKind, Layer, ScalingMethod},
         explanation::Explanation,
@@ -166,7 +167,28 @@ impl EnsembleStatus {
     /// Returns whether the finding is an expected effect of ongoing maintenance. Lists of findings
     /// hide it meanwhile.
     pub fn is_expected(&self, finding: &Finding) -> bool {
-        self.maintenance.is_some() && finding.severity().needs_attention()
+        self.maintenance.is_some() && finding.severity().needs_attention() && !finding.is_loss()
+    }
+
+    pub fn data_loss(&self) -> Option<&DataLoss> {
+        self.findings.iter().find_map(|finding| match finding {
+            Finding::DataVanished { loss } => Some(loss),
+            _ => None,
+        })
+    }
+
+    /// Returns the finding that explains the verdict, for every page and the command. A healthy
+    /// ensemble has none, and neither has one that is being changed.
+    pub fn cause(&self) -> Option<&Finding> {
+        if self.health == Health::Healthy || self.maintenance.is_some() {
+            return None;
+        }
+        self.causes().next()
+    }
+
+    /// Returns the findings that have a part in the verdict, worst first.
+    pub fn causes(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|finding| finding.severity() != Health::Healthy)
     }
 
     /// Returns whether the Kubernetes objects may be outdated, because their cluster is

@@ -56,6 +56,8 @@ pub enum Metric {
     NewSessions = 14,
     /// The time to open a session, sync and read, in tenths of a millisecond.
     Canary = 15,
+    /// In tenths per second.
+    ExpiredSessions = 16,
 }
 
 /// The values of [`Metric::Role`]. If two occur in one interval, the later entry wins. The indexes
@@ -85,6 +87,7 @@ impl Metric {
             | Self::Reads
             | Self::Writes
             | Self::NewSessions
+            | Self::ExpiredSessions
             | Self::Canary => f64::from(value) / 10.0,
             Self::Bytes => f64::from(value) * 1e3,
             Self::Heap => f64::from(value) * 1e6,

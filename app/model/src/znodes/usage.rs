@@ -1,6 +1,8 @@
 //! The size of a subtree, by branch. These types are stored as JSON, so a new field needs a
 //! default.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoStaticStr};
 
@@ -36,6 +38,26 @@ pub struct UsageDetail {
     pub nested: Vec<Branch>,
     /// The znodes with the most data among those read, with its length, the largest first.
     pub largest: Vec<(ZnodePath, u64)>,
+    #[serde(skip)]
+    pub outline: Outline,
+}
+
+/// The number of znodes in the root and in each notable branch, without queues, locks and ephemeral
+/// znodes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Outline {
+    pub branches: BTreeMap<ZnodePath, u64>,
+    /// Whether ACLs or the time limit left something out.
+    pub is_partial: bool,
+}
+
+impl Outline {
+    pub const MAX_DEPTH: usize = 4;
+
+    /// Returns 0 also for a branch that is too small to be notable.
+    pub fn znodes(&self, path: &ZnodePath) -> u64 {
+        self.branches.get(path).copied().unwrap_or(0)
+    }
 }
 
 /// The size of a znode and its descendants.

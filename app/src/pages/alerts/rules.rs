@@ -131,7 +131,7 @@ fn group_title(rule: Rule) -> &'static str {
         | Rule::Counter
         | Rule::Quota
         | Rule::Growth => groups.forecasts,
-        Rule::BackupOverdue => groups.availability,
+        Rule::DataVanished | Rule::BackupOverdue => groups.availability,
         _ if rule.is_health_rule() => groups.availability,
         _ if rule.is_ensemble_rule() => groups.load,
         _ => groups.menagerie,

@@ -1,7 +1,7 @@
 //! Data of an ensemble's page: its status and the available actions.
 
 use menagerie_model::{
-    EnsembleStatus, Health, Language, Permission, Timestamp, VariantArray, Verb,
+    EnsembleStatus, Language, Permission, Timestamp, VariantArray, Verb,
     actions::{ActionKind, remedy::Diagnosis},
     ensemble::{
         finding::{Finding, acceptance::Acceptance},
@@ -164,20 +164,10 @@ impl EnsemblePage {
         })
     }
 
-    /// Returns the open finding to fix first. A cause goes before its symptoms.
-    pub fn leading_finding(&self) -> Option<(&Finding, &Diagnosis)> {
-        self.open_findings().min_by_key(|(finding, _)| {
-            (!matches!(finding, Finding::VotersScaledAway { .. }), !finding.is_root_cause())
-        })
-    }
-
-    /// Returns the finding that explains the verdict. A healthy ensemble has none, and neither has
-    /// one that is being changed.
+    /// Returns the finding that explains the verdict, unless it is accepted.
     pub fn cause(&self) -> Option<(&Finding, &Diagnosis)> {
-        if self.status.health == Health::Healthy || self.status.maintenance.is_some() {
-            return None;
-        }
-        self.leading_finding()
+        let cause = self.status.cause()?;
+        self.open_findings().find(|(finding, _)| *finding == cause)
     }
 
     /// Returns the open findings other than [`Self::cause`].

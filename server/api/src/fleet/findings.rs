@@ -78,7 +78,7 @@ pub(crate) async fn list(Caller(services, cx): Caller) -> Json<Page<FindingKind>
 }
 
 /// Accepts an ensemble's finding, which hides it for the given time. Health and metrics are
-/// unaffected.
+/// unaffected. Accepting `data_vanished` ends that finding and its alert, and takes no `days`.
 #[utoipa::path(
     post,
     path = "/ensembles/{cluster}/{namespace}/{name}/findings/{kind}/accept",

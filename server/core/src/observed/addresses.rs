@@ -34,6 +34,8 @@ pub struct Addresses {
     pub members: Vec<Endpoint>,
     /// The addresses in the connect string. They take sessions when no member is known to.
     pub entry_points: Vec<Endpoint>,
+    /// The hosts of the connect string that aren't known to lead to a member.
+    pub strays: Vec<String>,
     /// When each label last accepted a session, unless it has failed to since. Only checked while
     /// polls leave something unknown.
     pub accepted_at: HashMap<String, Timestamp>,

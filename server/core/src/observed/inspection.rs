@@ -74,6 +74,7 @@ impl Sign {
             (Self::VoteOf(_), Self::VoteOf(_)) | (Self::Retransmits(_), Self::Retransmits(_)) => {
                 self == other
             }
+            (Self::Fault { fault: ServerFault::NoClientPort, .. }, Self::Served) => true,
             (Self::Fault { .. } | Self::LongPause | Self::ElectionPortOnLoopback, Self::Served) => {
                 false
             }
@@ -118,13 +119,17 @@ impl Inspection {
 
     /// Adds a sighting that is at least as new as the others.
     pub fn add(&mut self, new: Sighting) {
-        // That includes the server's last words on standard error, which repeat the message without
-        // its exception.
-        let follows_its_cause = |old: &Sighting| {
-            matches!(
-                (&old.sign, &new.sign),
-                (Sign::Fault { .. }, Sign::Fault { is_general: true, .. })
-            ) && new.at < old.at.plus_ms(SAME_FAILURE_MS)
+        let follows_its_cause = |old: &Sighting| match (&old.sign, &new.sign) {
+            // It is logged only once, and a passing fault may follow.
+            (Sign::Fault { fault: ServerFault::NoClientPort, .. }, Sign::Fault { fault, .. }) => {
+                fault.may_be_transient()
+            }
+            // That includes the server's last words on standard error, which repeat the message
+            // without its exception.
+            (Sign::Fault { .. }, Sign::Fault { is_general: true, .. }) => {
+                new.at < old.at.plus_ms(SAME_FAILURE_MS)
+            }
+            _ => false,
         };
         if !self.sightings.iter().any(follows_its_cause) {
             self.sightings

@@ -78,6 +78,7 @@ impl Selection<'_> {
             Metric::WrittenBytes => self.rate("write_per_namespace_sum"),
             Metric::Watches => self.peak("watch_count", ""),
             Metric::Ephemerals => self.peak("ephemerals_count", ""),
+            Metric::ExpiredSessions => self.rate("stale_sessions_expired"),
             Metric::NewSessions => self.rate("connection_request_count"),
         })
     }

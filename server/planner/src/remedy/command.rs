@@ -38,6 +38,7 @@ pub(super) fn command(
         | Finding::MemberNotServing { myid, .. }
         | Finding::MemberCannotJoin { myid, .. }
         | Finding::MemberLags { myid, .. }
+        | Finding::MemberFarBehind { myid, .. }
         | Finding::NotInVotingView { myid, .. }
         | Finding::ServerListTooLong { myid, .. }
         | Finding::MemberDiverged { myid }
@@ -51,18 +52,22 @@ pub(super) fn command(
         | Finding::ExternalMembers { .. }
         | Finding::Clients { .. } => kubectl.read_logs(&kubectl.all_members()),
         Finding::MemberDown { myid, .. }
+        | Finding::MemberLeaving { myid, .. }
         | Finding::MemberUnreachable { myid, .. }
         | Finding::VolumeDeleted { myid, .. } => kubectl.describe_pods(&[*myid]),
         Finding::ImagePullFailed { members, .. }
         | Finding::ObjectMissing { members, .. }
         | Finding::TlsOnly { members }
         | Finding::DataInPods { members, .. } => kubectl.describe_pods(members),
+        Finding::DataVanished { .. } => kubectl.describe_pods(&kubectl.all_members()),
+        Finding::RolloutLosesData { .. } => kubectl.hold_rollout(),
         Finding::CertificateExpiry { pod, .. } => kubectl.describe_pods(&kubectl.members_in(pod)),
         Finding::VolumeFills { pod, .. } => kubectl.expand_volumes(&kubectl.members_in(pod)),
         Finding::ClockDiffers { pod, .. } => kubectl.check_clock(pod),
         Finding::Tenant { problem: TenantProblem::NotIsolated } => kubectl.describe_owners(),
         Finding::MembersIsolated { .. }
         | Finding::Address { .. }
+        | Finding::StrayHosts { .. }
         | Finding::Tenant { .. }
         | Finding::ServiceShared { .. }
         | Finding::AclsSkipped { by: SkippedBy::Operator } => kubectl.check_network(),

@@ -171,6 +171,16 @@ impl Kubectl<'_> {
         }
     }
 
+    /// Raises the partition above every pod. An operator would set it back.
+    pub fn hold_rollout(&self) -> Remedy {
+        let status = self.0.status;
+        if status.driver != DriverKind::StatefulSet || !self.knows_schema() {
+            return self.describe_owners();
+        }
+        let path = ["spec", "updateStrategy", "rollingUpdate", "partition"];
+        self.set_field(Purpose::HoldRollout, &path, status.replicas.into())
+    }
+
     pub fn set_field(&self, purpose: Purpose, path: &[&str], value: Value) -> Remedy {
         let patch = path.iter().rev().fold(value, |inner, key| Value::from_iter([(*key, inner)]));
         self.patch(purpose, "--type=merge", &patch)

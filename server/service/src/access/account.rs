@@ -237,6 +237,7 @@ impl Accounts {
         self.store.sweep_confirmed_workloads(self.clock.now()).await?;
         self.store.sweep_znode_changes(self.clock.now()).await?;
         self.store.sweep_backups(self.clock.now()).await?;
+        self.store.sweep_tree_samples(self.clock.now()).await?;
         self.store.sweep_usage(self.clock.now()).await?;
         self.store.sweep_client_sessions(self.clock.now()).await?;
         Ok(())

@@ -180,6 +180,9 @@ impl BackupService {
     /// Applies the retention policy. If a file cannot be removed, its record stays, so removal is
     /// retried after the next backup.
     async fn remove_old_backups(&self, name: &EnsembleName) -> Result<()> {
+        if self.has_lost_data(name) {
+            return Ok(());
+        }
         // An incomplete backup must not be mistaken for the last complete one.
         let unchecked = self.check_older_backups(Some(name)).await?;
         let keep = self.load_schedule(name).await?.effective().keep.into();

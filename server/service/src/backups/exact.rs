@@ -11,6 +11,7 @@
 mod blocking;
 mod compare;
 mod create;
+mod deleter;
 mod member;
 mod moving;
 mod past;

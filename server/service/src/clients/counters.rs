@@ -102,7 +102,12 @@ mod tests {
         let members = |seconds: u64, paths: &[(&str, u64, u64)]| {
             let counters = |&(name, reads, writes): &(&str, u64, u64)| PathCounters {
                 name: name.into(),
-                activity: Activity { reads, writes, written_bytes: 100 * writes, connects: 0 },
+                activity: Activity {
+                    reads,
+                    writes,
+                    written_bytes: 100 * writes,
+                    ..Activity::default()
+                },
                 quota_rejections: 0,
             };
             let member = || MemberCounters {

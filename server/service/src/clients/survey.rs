@@ -3,7 +3,9 @@
 //! Each check runs only when the regular polls show a reason, so an ensemble at rest costs next to
 //! nothing. The findings are in memory.
 
+mod deletions;
 mod ephemerals;
+mod expiries;
 mod refusals;
 mod sessions;
 mod suspects;
@@ -29,12 +31,13 @@ use menagerie_zookeeper::log::EntryParser;
 use tokio::time::timeout;
 
 use self::{
-    ephemerals::EphemeralCheck, refusals::RefusalCheck, sessions::SessionCheck, tree::TreeCheck,
-    trends::TrendCheck,
+    deletions::DeletionCheck, ephemerals::EphemeralCheck, expiries::ExpiryCheck,
+    refusals::RefusalCheck, sessions::SessionCheck, tree::TreeCheck, trends::TrendCheck,
 };
 use super::ClientService;
 use crate::boxed;
 
+pub use self::deletions::Deletion;
 pub(super) use self::suspects::Suspects;
 
 /// The shortest time between two runs of a check.
@@ -48,7 +51,9 @@ const LOG_TIMEOUT: Duration = Duration::from_secs(15);
 /// The state of one ensemble's checks.
 #[derive(Default)]
 pub struct Survey {
+    deletions: DeletionCheck,
     ephemerals: EphemeralCheck,
+    expiries: ExpiryCheck,
     refusals: RefusalCheck,
     sessions: SessionCheck,
     tree: TreeCheck,
@@ -172,12 +177,35 @@ impl<'a> Scene<'a> {
     }
 }
 
+/// What the shipped logs say about the client of a deletion.
+pub enum Deleter {
+    /// They don't cover it yet.
+    Pending,
+    Unknown,
+    Named(String),
+}
+
 impl Survey {
+    /// Returns the deletion whose client should be looked for now.
+    pub fn unattributed_deletion(&self, now: Timestamp) -> Option<Deletion> {
+        self.deletions.unattributed(now).cloned()
+    }
+
+    pub fn set_deleter(&mut self, deleter: Deleter, now: Timestamp) {
+        match deleter {
+            Deleter::Pending => self.deletions.postpone_search(now),
+            Deleter::Unknown => self.deletions.attribute(None),
+            Deleter::Named(client) => self.deletions.attribute(Some(client)),
+        }
+    }
+
     fn reports(&self, now: Timestamp) -> Vec<ClientReport> {
         let reports = self
-            .ephemerals
-            .report()
+            .deletions
+            .report(now)
             .into_iter()
+            .chain(self.ephemerals.report())
+            .chain(self.expiries.report())
             .chain(self.refusals.reports(now))
             .chain(self.tree.reports(now));
         reports.chain(self.trends.reports(self.tree.growing_branch())).collect()
@@ -197,6 +225,8 @@ impl ClientService {
         if let Some(suspects) = self.cache.suspects.lock().remove(&status.name) {
             survey.tree.add_suspects(suspects);
         }
+        survey.deletions.update(&scene);
+        survey.expiries.update(&scene);
         survey.trends.update(&scene);
         survey.refusals.update(&scene);
         self.state.set_client_reports(
@@ -205,7 +235,10 @@ impl ClientService {
             survey.reports(scene.now),
             scene.now,
         );
-        survey.ephemerals.is_due(&scene)
+        survey.deletions.needs_outline(&scene)
+            || survey.deletions.unattributed(scene.now).is_some()
+            || survey.ephemerals.is_due(&scene)
+            || survey.expiries.is_due(&scene)
             || survey.sessions.is_due(&scene)
             || survey.refusals.is_due(&scene)
             || survey.trends.is_due()
@@ -231,6 +264,9 @@ impl ClientService {
         if survey.sessions.is_due(&scene) {
             Box::pin(survey.sessions.run(&scene)).await;
         }
+        if survey.expiries.is_due(&scene) {
+            Box::pin(survey.expiries.run(&scene)).await;
+        }
         if survey.trends.is_due() {
             Box::pin(survey.trends.run(&scene)).await;
         }
@@ -238,9 +274,13 @@ impl ClientService {
             Box::pin(survey.refusals.run(&scene)).await;
         }
         let is_tree_growing = survey.trends.is_tree_growing();
-        if survey.tree.is_due(&scene, is_tree_growing) {
+        let needs_outline = survey.deletions.needs_outline(&scene);
+        if needs_outline || survey.tree.is_due(&scene, is_tree_growing) {
             publish(survey);
-            Box::pin(survey.tree.run(&scene, is_tree_growing)).await;
+            let outline = Box::pin(survey.tree.run(&scene, is_tree_growing, needs_outline)).await;
+            if needs_outline {
+                Box::pin(survey.deletions.compare(&scene, outline)).await;
+            }
         }
         publish(survey);
     }

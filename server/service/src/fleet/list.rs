@@ -9,7 +9,7 @@ use std::{collections::HashMap, hash::Hash, sync::Arc};
 use menagerie_i18n::Messages;
 use menagerie_model::{
     EnsembleName, EnsembleStatus, Health, IntoEnumIterator, Language, Timestamp, VariantArray,
-    clusters::ClusterState, ensemble::finding::Finding, operations::OperationRow,
+    clusters::ClusterState, operations::OperationRow,
 };
 use menagerie_view::fleet::{Choice, Facets, FleetPage, FleetQuery, FleetRow, PAGE_ROWS, Tally};
 
@@ -100,11 +100,7 @@ fn with_explanation(row: FleetRow, status: &EnsembleStatus, now: Timestamp) -> F
     if !row.needs_attention() && row.health != Health::Stopped {
         return row;
     }
-    let explains = |finding: &&Finding| {
-        matches!(row.health, Health::Unknown | Health::Stopped)
-            || finding.severity().needs_attention()
-    };
-    let worst: Vec<_> = status.findings.iter().filter(explains).take(2).collect();
+    let worst: Vec<_> = status.causes().take(2).collect();
     let summary = std::array::from_fn(|index| {
         let text = Messages::for_language(Language::VARIANTS[index]);
         text.finding.join_facts(&worst, now)

@@ -47,6 +47,10 @@ pub fn evaluate_ensemble(
     now: Timestamp,
 ) -> Evaluation {
     match rule.gauge().zip(settings.limit) {
+        _ if rule == Rule::DataVanished => match status.data_loss() {
+            Some(&loss) => Evaluation::Active(Evidence::Finding(Finding::DataVanished { loss })),
+            None => Evaluation::Clear,
+        },
         _ if status.health == Health::Stopped => Evaluation::Clear,
         _ if status.maintenance.is_some() => Evaluation::Undecided,
         Some((gauge, limit)) => {
@@ -75,10 +79,12 @@ fn evaluate_health(rule: Rule, status: &EnsembleStatus) -> Evaluation {
         Rule::Degraded => true,
         _ => false,
     };
-    match status.findings.first() {
+    // Data that has vanished has a rule of its own.
+    let worst = status.causes().find(|cause| !matches!(cause, Finding::DataVanished { .. }));
+    match worst {
         _ if !is_active || status.health > Health::Degraded => Evaluation::Clear,
         Some(worst) => Evaluation::Active(Evidence::Finding(worst.clone())),
-        None => Evaluation::from_bool(true),
+        None => Evaluation::from_bool(rule != Rule::Degraded || status.data_loss().is_none()),
     }
 }
 

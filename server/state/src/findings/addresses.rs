@@ -90,3 +90,8 @@ pub(crate) fn explain_unknown_health(
         );
     }
 }
+
+pub(super) fn check_hosts(observed: &ObservedEnsemble) -> Option<Finding> {
+    let hosts = &observed.addresses.as_ref()?.strays;
+    (!hosts.is_empty()).then(|| Finding::StrayHosts { hosts: hosts.clone() })
+}

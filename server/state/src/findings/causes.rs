@@ -82,6 +82,10 @@ impl Cause {
 pub fn explain(mut scene: Scene<'_>, findings: &mut Vec<Finding>) -> Vec<(Finding, Explanation)> {
     let mut explained = find_causes(&mut scene);
     let is_outage_explained = scene.is_outage_explained();
+    // Such a member has logged that there is a leader, and can't be asked.
+    if explained.iter().any(|(cause, _)| cause.fault() == Some(&ServerFault::NoClientPort)) {
+        findings.retain(|finding| *finding != Finding::NoLeader);
+    }
     let mut waiting = Vec::new();
     for symptom in std::mem::take(findings) {
         // A pod that isn't created because another isn't Ready is missing for that one's cause.
@@ -189,6 +193,7 @@ const fn symptom_of(finding: &Finding) -> Option<MyId> {
     match finding {
         Finding::MemberDown { myid, .. }
         | Finding::MemberNotServing { myid, .. }
+        | Finding::MemberLeaving { myid, .. }
         | Finding::MemberCannotJoin { myid, .. }
         | Finding::MemberUnreachable { myid, .. }
         | Finding::MemberLags { myid, .. } => Some(*myid),

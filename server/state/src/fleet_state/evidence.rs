@@ -1,8 +1,12 @@
-//! Keeps the results of each ensemble's comparisons, and tracks which differences Postgres has.
+//! Keeps the results of each ensemble's comparisons and the data that it has lost, and tracks which
+//! differences Postgres has.
+
+use std::collections::HashMap;
 
 use menagerie_core::observed::{Split, StoredDifference};
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Timestamp, Uid, ensemble::agreement::Difference,
+    EnsembleName, EnsembleStatus, Timestamp, Uid,
+    ensemble::{agreement::Difference, data_loss::DataLoss},
 };
 
 use super::FleetState;
@@ -133,6 +137,36 @@ impl FleetState {
         {
             entry.saved = saved.difference;
         }
+    }
+
+    /// Replaces the losses of all ensembles.
+    pub fn set_losses(&self, losses: HashMap<Uid, DataLoss>, now: Timestamp) {
+        let before = self.losses.write().replace(losses.clone()).unwrap_or_default();
+        if before == losses {
+            return;
+        }
+        for observed in self.all_observed() {
+            if before.get(&observed.uid) != losses.get(&observed.uid) {
+                self.refresh(&observed.name, now);
+            }
+        }
+    }
+
+    /// Drops a loss that has just ended in Postgres.
+    pub fn end_loss(&self, status: &EnsembleStatus, now: Timestamp) {
+        if let Some(losses) = self.losses.write().as_mut() {
+            losses.remove(&status.uid);
+        }
+        self.refresh(&status.name, now);
+    }
+
+    /// Returns whether a loss is recorded for the ensemble, or the records haven't been read yet.
+    pub fn may_have_loss(&self, uid: &Uid) -> bool {
+        self.losses.read().as_ref().is_none_or(|losses| losses.contains_key(uid))
+    }
+
+    pub(super) fn loss_of(&self, uid: &Uid) -> Option<DataLoss> {
+        self.losses.read().as_ref()?.get(uid).copied()
     }
 
     /// Drops the entry of an ensemble that is no longer listed, unless it has a difference: its

@@ -32,6 +32,7 @@ fn count_by_cluster(health: &str) -> String {
 /// with `max` or `min`.
 fn expression(rule: Rule) -> String {
     let not_serving = format!("min by ({ENSEMBLE_LABELS}) (menagerie_member_serving) == 0");
+    let has_lost_data = format!("max by ({ENSEMBLE_LABELS}) (menagerie_ensemble_data_vanished)");
     let unreachable = "max by (cluster) (menagerie_cluster_silent) == 1 or max by (cluster) \
         (menagerie_cluster_ready) == 0";
     let network = format!(
@@ -52,7 +53,10 @@ fn expression(rule: Rule) -> String {
         (Rule::NoQuorum, _) => verdict("no_quorum"),
         (Rule::AtRisk, _) => verdict("no_quorum|at_risk"),
         (Rule::MemberDown, _) => format!("{} and {not_serving}", verdict("degraded")),
-        (Rule::Degraded, _) => format!("{} unless {not_serving}", verdict("degraded")),
+        (Rule::Degraded, _) => {
+            format!("{} unless {not_serving} unless {has_lost_data}", verdict("degraded"))
+        }
+        (Rule::DataVanished, _) => return has_lost_data,
         (Rule::Unreachable, _) => {
             format!("{} unless on (cluster) ({unreachable} or {network})", verdict("unknown"))
         }

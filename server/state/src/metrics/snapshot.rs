@@ -51,6 +51,7 @@ pub struct LastBackup {
 pub(super) struct StateGauges {
     verdict: Gauges<4>,
     maintenance: Gauges<3>,
+    data_vanished: Gauges<3>,
     ready: Gauges<1>,
     unreachable: Gauges<1>,
     forbidden: Gauges<3>,
@@ -73,6 +74,8 @@ impl StateGauges {
         let help = "1 while an ensemble is unhealthy because of an intended change; absent once \
             that goes wrong.";
         registry.register("ensemble_underway", help, self.maintenance.clone());
+        let help = "1 while an ensemble lacks data that it had, until a restore or an acceptance.";
+        registry.register("ensemble_data_vanished", help, self.data_vanished.clone());
         registry.register(
             "cluster_ready",
             "1 once a cluster's objects have been fully listed.",
@@ -137,6 +140,7 @@ impl StateGauges {
     fn update(&self, snapshot: &Snapshot) {
         self.verdict.clear();
         self.maintenance.clear();
+        self.data_vanished.clear();
         self.ready.clear();
         self.unreachable.clear();
         self.forbidden.clear();
@@ -177,9 +181,11 @@ impl StateGauges {
                 .get_or_create(&ensemble_labels(&backup.ensemble))
                 .set(backup.is_complete.into());
         }
-        for EnsembleStatus { name, health, maintenance, .. } in
-            snapshot.statuses.iter().map(Arc::as_ref)
-        {
+        for status in &snapshot.statuses {
+            let EnsembleStatus { name, health, maintenance, .. } = &**status;
+            if status.data_loss().is_some() {
+                self.data_vanished.get_or_create(&ensemble_labels(name)).set(1);
+            }
             let [cluster, namespace, ensemble] = ensemble_labels(name);
             if maintenance.is_some() {
                 self.maintenance.get_or_create(&ensemble_labels(name)).set(1);

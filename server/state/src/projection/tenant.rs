@@ -121,7 +121,8 @@ fn add_findings(
         Some(report) if tenant.stage == TenantStage::Ready => report.access,
         _ => tenant.failure.is_none().then_some(TenantProblem::Unchecked),
     };
-    let problems = [of_host, of_check, tenant.failure.map(TenantProblem::ChangeFails)];
+    let of_data = host.and_then(EnsembleStatus::data_loss).map(|_| TenantProblem::HostLostData);
+    let problems = [of_host, of_data, of_check, tenant.failure.map(TenantProblem::ChangeFails)];
     status
         .findings
         .extend(problems.into_iter().flatten().map(|problem| Finding::Tenant { problem }));

@@ -106,6 +106,7 @@ fn repeats_member_state(finding: &Finding) -> bool {
         Finding::MemberNotServing { .. }
             | Finding::MemberUnreachable { .. }
             | Finding::MemberDown { .. }
+            | Finding::MemberLeaving { .. }
     )
 }
 

@@ -125,6 +125,7 @@ fn metric_value(metric: Metric, member: &Member, mntr: Option<&Observation<Mntr>
         Metric::Watches => mntr?.value.watches?,
         Metric::Ephemerals => on_leader?.value.ephemerals?,
         Metric::NewSessions => to_two_digits(mntr?.value.load.rates?.connects),
+        Metric::ExpiredSessions => to_two_digits(on_leader?.value.load.rates?.expiries),
         Metric::Canary => {
             to_two_digits(member.current_srvr().and(member.diagnostics.canary_latency)?.into())
         }

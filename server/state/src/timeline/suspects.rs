@@ -76,7 +76,7 @@ fn find_spike(series: &Series, line: &Line) -> Option<Entry> {
         Metric::Role | Metric::Heap => return None,
         Metric::Outstanding | Metric::Connections => 30,
         Metric::Latency | Metric::Fsync => 200,
-        Metric::NewSessions => 50,
+        Metric::NewSessions | Metric::ExpiredSessions => 50,
         Metric::Lag | Metric::Znodes | Metric::Bytes | Metric::Writes | Metric::Ephemerals => 1_000,
         Metric::Reads | Metric::Watches | Metric::Canary => 10_000,
         Metric::WrittenBytes => 100_000,

@@ -261,6 +261,38 @@ impl Store {
         self.all_or_error("znode_change", changes)
     }
 
+    /// Returns the subtrees of a host from which changes may have deleted since then. A path is
+    /// below the chroot of the ensemble or tenant in `uids` that comes with it, if any does.
+    pub async fn deletes_since(
+        &self,
+        host: &EnsembleName,
+        uids: &[Uid],
+        since: Timestamp,
+    ) -> Result<Vec<(Option<Uid>, ZnodePath)>> {
+        let uids: Vec<String> = uids.iter().map(Uid::to_string).collect();
+        let query = sqlx::query!(
+            r#"select c.ensemble_uid as "uid?", c.path as "path!"
+               from znode_change c join audit_event e on e.number = c.number
+               where c.ensemble_uid = any($2) and c.at >= $3
+                 and e.action in ('delete_znode', 'undo_znode_change')
+               union
+               select null, unnest(locked_subtrees) from operation
+               where locked_host = $1 and (ended_at >= $3 or state = 'running')
+                 and action in ('delete_znode', 'clear_znode', 'undo_znode_change', 'delete_tenant',
+                   'move_znode', 'begin_move', 'rehearse_move', 'copy_move')
+               limit 1000"#,
+            host.to_string(),
+            &uids,
+            since.to_datetime(),
+        );
+        let rows = run_query("read recent deletes", query.fetch_all(&self.pool)).await?;
+        let deletes = rows.into_iter().map(|row| {
+            let path = parse_path(ZnodePath::or_root(row.path.trim_end_matches('/')))?;
+            Ok((row.uid.map(Uid::from), path))
+        });
+        deletes.collect()
+    }
+
     /// Clears undo data that is past its retention.
     pub async fn sweep_znode_changes(&self, now: Timestamp) -> Result<()> {
         let query = sqlx::query!(

@@ -258,7 +258,26 @@ impl Discovery {
         let Some(text) = text else { return false };
         self.config = parse_config(&text);
         self.found.configuration = self.config.is_some().then_some(text);
+        self.read_longer_list(allowed).await;
         true
+    }
+
+    /// Asks the entry points that the list lacks. One that is being added lists itself and all the
+    /// others, and that must show whichever host comes first.
+    async fn read_longer_list(&mut self, allowed: &AllowList) {
+        self.resolve_hosts().await;
+        let survey = self.survey(allowed);
+        let mut unlisted = survey.entry_points();
+        unlisted.retain(|entry| survey.config.is_some() && !survey.is_listed(entry));
+        let texts = join_all(unlisted.iter().map(|entry| self.config_at(entry))).await;
+        for text in texts.into_iter().flatten() {
+            if let (Some(known), Some(other)) = (&self.config, parse_config(&text))
+                && other.servers.len() > known.servers.len()
+                && known.servers.iter().all(|server| other.servers.contains(server))
+            {
+                (self.config, self.found.configuration) = (Some(other), Some(text));
+            }
+        }
     }
 
     /// Returns the server's configuration. That of a standalone server is empty, whatever its znode

@@ -108,6 +108,30 @@ impl Survey<'_> {
         members
     }
 
+    /// Returns the hosts of the connect string that aren't known to lead to a member, if others
+    /// are. Otherwise they are probably load balancers.
+    fn strays(&self, members: &[PlacedMember]) -> Vec<String> {
+        let entries = self.entry_points();
+        let leads_to_member = |entry: &Endpoint| {
+            let is_at_entry = |endpoint: &Endpoint| {
+                endpoint.label == entry.label
+                    || (entry.ip.is_ok() && endpoint.address() == entry.address())
+            };
+            self.is_listed(entry)
+                || self.identities.get(&entry.label) == Some(&Identity::Several)
+                || members.iter().any(|member| is_at_entry(&member.endpoint))
+        };
+        let is_stray = |HostPort { host, port }: &&HostPort| {
+            let is_its_entry = |entry: &&Endpoint| {
+                let has_its_ip = entry.ip.is_ok_and(|ip| self.ips(host).contains(&ip));
+                entry.port == *port && (entry.host == *host || has_its_ip)
+            };
+            !entries.iter().filter(is_its_entry).any(leads_to_member)
+        };
+        let strays: Vec<_> = self.hosts.iter().filter(is_stray).map(ToString::to_string).collect();
+        if strays.len() < self.hosts.len() { strays } else { Vec::new() }
+    }
+
     fn place(&self, server: &ConfigServer, entries: &[Endpoint]) -> Endpoint {
         if let Some(entry) = entries.iter().find(|entry| self.is_at(server, entry)) {
             return entry.clone();
@@ -340,6 +364,7 @@ pub fn to_observed(
         addresses: Some(Arc::new(Addresses {
             uses_tls: survey.uses_tls,
             votes: survey.config.map(|config| config.votes.clone()),
+            strays: survey.strays(&members),
             members: members.into_iter().map(|member| member.endpoint).collect(),
             entry_points: survey.entry_points(),
             accepted_at,

@@ -86,6 +86,12 @@ impl Pass<'_> {
         let evaluations = ensemble_rules().map(|rule| {
             let settings = rule.effective_settings(self.thresholds, &scope, labels);
             let evaluation = match rule {
+                Rule::DataVanished
+                    if status.data_loss().is_none()
+                        && self.services.state.may_have_loss(&status.uid) =>
+                {
+                    Evaluation::Undecided
+                }
                 Rule::BackupOverdue => self
                     .services
                     .backups()

@@ -37,6 +37,10 @@ impl Check for Survey {
 
     async fn run(&mut self, services: &Services, status: &EnsembleStatus) {
         services.clients().run_survey(self, status).await;
+        if let Some(deletion) = self.unattributed_deletion(services.clock.now()) {
+            let deleter = services.backups().find_deleter(status, &deletion).await;
+            self.set_deleter(deleter, services.clock.now());
+        }
     }
 }
 

@@ -159,7 +159,8 @@ async fn inspect(services: &Services, status: &EnsembleStatus, member: &Member, 
     let is_planned =
         status.maintenance.is_some() && !member.is_out_for(LONG_DOWNTIME_MS, services.clock.now());
     let may_enter = !is_planned
-        && member.state != MemberState::Down
+        && (member.state != MemberState::Down
+            || facts.phase == "Running" && facts.started_at.is_some())
         && cluster.has_permissions(&[EXEC], &name.namespace);
     let mut files = Vec::new();
     if may_enter {

@@ -326,3 +326,25 @@ async fn growing_sessions_name_their_address() {
     let finding = fixture.grow_until_reported("Sessions keep growing", 1, leak).await;
     assert!(clues(&finding)[0].is_some_and(|holder| holder.starts_with("127.")), "{finding}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn mass_deletion_is_reported_with_its_branch_but_a_drained_queue_is_not() {
+    let fixture = Fixture::start(EnsembleOptions::default()).await;
+    let address = fixture.ensemble.client_address().await;
+    let fill = "for n in range(60):
+    zk.create(f'/kafka/topics/t{n}', b'x', makepath=True)
+    for _ in range(3): zk.create('/queue/job-', b'x', sequence=True, makepath=True)
+zk.create('/kafka/id', b'x')";
+    kazoo(&address, "/", &[fill]).await;
+    // Nothing shows when the tree has been measured, which takes a poll and a survey interval.
+    let settle = async || tokio::time::sleep(Duration::from_secs(12)).await;
+    settle().await;
+    let drain = "for name in zk.get_children(root): zk.delete(f'{root}/{name}')";
+    kazoo(&address, "/queue", &[drain]).await;
+    settle().await;
+    assert_eq!(fixture.find(&fixture.admin, "mass_deletion").await, None);
+
+    kazoo(&address, "/kafka/topics", &["zk.delete(root, recursive=True)"]).await;
+    let finding = fixture.await_finding("mass_deletion", "of 63 znodes were deleted").await;
+    assert_eq!(clues(&finding), [Some("/kafka/topics")]);
+}

@@ -13,6 +13,7 @@ use menagerie_model::{
     alerts::{Alert, Delivery, Mute, Threshold, notice::Notice, receiver::ReceiverSettings},
     audit::{AuditAction, AuditResult},
     backups::BackupState,
+    ensemble::data_loss::DataLoss,
     moves::Move,
     operations::{ControlRequest, FailureReason, OperationState, StepRecord},
     plan::Plan,
@@ -42,12 +43,13 @@ fn round_trip<T: Serialize + DeserializeOwned>(stored: &Value) -> serde_json::Re
 }
 
 /// Every type that is stored as JSON, with the name of its file.
-const FORMATS: [(&str, RoundTrip); 22] = [
+const FORMATS: [(&str, RoundTrip); 23] = [
     ("alert", round_trip::<Alert>),
     ("alert-delivery", round_trip::<Delivery>),
     ("alert-mute", round_trip::<Mute>),
     ("alert-threshold", round_trip::<Threshold>),
     ("bulk-change", round_trip::<BulkChange>),
+    ("data-loss", round_trip::<DataLoss>),
     ("ensemble-configuration", round_trip::<CommittedConfig>),
     ("ensemble-move", round_trip::<Move>),
     ("notice", round_trip::<Notice>),

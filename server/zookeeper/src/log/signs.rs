@@ -3,7 +3,7 @@
 
 use menagerie_core::observed::{ConnectFailure, Inspection, Peer, Sighting, Sign};
 use menagerie_model::{
-    Timestamp, Zxid,
+    ServerFault, Timestamp, Zxid,
     ensemble::{explanation::ClueSource, log::message_of},
 };
 use time::{OffsetDateTime, format_description::well_known::Rfc3339};
@@ -105,6 +105,9 @@ pub(super) fn is_stack_frame(line: &str) -> bool {
     line.starts_with("\tat ") || line.starts_with("\t... ")
 }
 
+/// The name of a server's main thread ends with its client ports.
+const NO_CLIENT_PORT: &str = "(plain=disabled)(secure=disabled)";
+
 fn find_sign(lines: &[&str]) -> Option<(Sign, String)> {
     let (head, trace) = lines.split_first()?;
     if faults::is_from_foreign_thread(head) {
@@ -112,6 +115,10 @@ fn find_sign(lines: &[&str]) -> Option<(Sign, String)> {
     }
     let message = message_of(head);
     if let Some(sign) = parse_progress(message) {
+        if sign == Sign::Served && head.contains(NO_CLIENT_PORT) {
+            let fault = Sign::Fault { fault: ServerFault::NoClientPort, is_general: false };
+            return Some((fault, format!("{NO_CLIENT_PORT} {message}")));
+        }
         return Some((sign, message.to_owned()));
     }
     if let Some(found) = faults::find(lines) {
@@ -255,6 +262,18 @@ mod tests {
         for (name, log) in SAMPLES {
             assert_eq!(fault(log), expected(name), "{name}");
         }
+    }
+
+    #[test]
+    fn leader_without_any_client_port_has_a_fault() {
+        let line = |plain| {
+            format!(
+                "2027-01-10 03:23:37,954 [myid:] - INFO  [QuorumPeer[myid=1](plain={plain})\
+                 (secure=disabled):o.a.z.s.q.QuorumPeer@920] - Peer state changed: leading - broadcast"
+            )
+        };
+        assert_eq!(fault(&line("disabled")), Some(ServerFault::NoClientPort));
+        assert_eq!(fault(&line("127.77.0.1:2181")), None);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! Reads stats and names level by level, but no data. A level that is too wide is sampled.
 
 mod detail;
+mod outline;
 mod sample;
 mod tally;
 
@@ -19,6 +20,7 @@ use tokio::time::Instant;
 
 use self::{
     detail::DetailTally,
+    outline::OutlineTally,
     sample::{SampledZnode, Sampler, per_parent_limit},
     tally::Tally,
 };
@@ -44,6 +46,7 @@ struct Measurement<'a> {
     session: &'a Session,
     tally: Tally,
     detail: DetailTally,
+    outline: OutlineTally,
     deadline: Instant,
 }
 
@@ -59,6 +62,7 @@ impl Session {
             session: self,
             tally: Tally::new(root, &stat),
             detail: DetailTally::new(root, &stat),
+            outline: OutlineTally::default(),
             deadline: Instant::now() + MAX_DURATION,
         };
         let mut parents =
@@ -69,6 +73,8 @@ impl Session {
         }
         let usage = measurement.tally.into_usage(at);
         let detail = measurement.detail.into_detail(&usage.total);
+        let detail =
+            UsageDetail { outline: measurement.outline.into_outline(usage.is_partial), ..detail };
         Ok((usage, detail))
     }
 }
@@ -152,6 +158,7 @@ impl Measurement<'_> {
                 self.tally.is_partial |= result == StatResult::Denied;
                 let StatResult::Stat(stat) = result else { continue };
                 self.detail.count(znode, &stat);
+                self.outline.count(znode, &stat);
                 let counted = self.tally.count(znode.clone(), &stat);
                 parents.extend(
                     (stat.num_children > 0)

@@ -2,7 +2,7 @@
 
 use menagerie_model::ensemble::finding::{DownCause, Finding, SkippedBy};
 
-use super::{owner::OWNER, server_fault};
+use super::{data_loss, owner::OWNER, server_fault};
 
 /// Returns advice that can be shown without its finding, because it names the affected object
 /// itself.
@@ -83,7 +83,7 @@ pub(super) fn advice(finding: &Finding) -> &'static str {
                 "检查该服务器的进程和日志；不要动其他投票成员。"
             )
         }
-        Finding::MemberDown { .. } => text!(
+        Finding::MemberDown { .. } | Finding::MemberLeaving { .. } => text!(
             "keep its volume. If the pod doesn't come back, read the events of the StatefulSet.",
             "保留它的卷。若 Pod 没有恢复，请查看 StatefulSet 的事件。"
         ),
@@ -102,6 +102,16 @@ pub(super) fn advice(finding: &Finding) -> &'static str {
         Finding::MemberUnreachable { .. } => text!(
             "check whether its process hangs, then the network between it and Menagerie.",
             "先检查其进程是否卡住，再检查 Menagerie 与该 Pod 之间的网络。"
+        ),
+        Finding::StrayHosts { .. } => text!(
+            "correct the connect string, here and in the clients, or add the servers to every \
+             member's list.",
+            "修正此处和各客户端的连接字符串，或把这些服务器加入每个成员的服务器列表。"
+        ),
+        Finding::MemberFarBehind { .. } => text!(
+            "look for a timeout in its log. If its sync takes longer than initLimit, raise that on \
+             all members.",
+            "在其日志中查找超时。如果同步耗时超过 initLimit，请在所有成员上调大该值。"
         ),
         Finding::MemberLags { .. } => text!(
             "compare its fsync time and latency with the others' on the timeline.",
@@ -246,13 +256,13 @@ pub(super) fn advice(finding: &Finding) -> &'static str {
                  之后它会自行加上保护，无需重启。"
             )
         }
-        Finding::RolloutRunning { .. } => {
-            text!(
-                "let it finish. If no pod is replaced for minutes, read the StatefulSet's events \
-                 and check its partition.",
-                "让它完成；若几分钟内没有 Pod 被替换，请查看 StatefulSet 的事件及其 partition。"
-            )
-        }
+        Finding::DataVanished { loss } => data_loss::advice(loss),
+        Finding::RolloutLosesData { .. } => data_loss::ROLLOUT_ADVICE,
+        Finding::RolloutRunning { .. } => text!(
+            "if no pod is replaced for minutes, read the StatefulSet's events and check its \
+             partition.",
+            "若几分钟内没有 Pod 被替换，请查看 StatefulSet 的事件及其 partition。"
+        ),
         Finding::RestartNeeded { .. } | Finding::SettingsPending { .. } => {
             text!(
                 "restart the members one by one, while all others serve; it does not happen \

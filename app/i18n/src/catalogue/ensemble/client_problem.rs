@@ -1,6 +1,7 @@
 //! The findings about clients. Their clues name the path or the client.
 
 use menagerie_model::{
+    Timestamp,
     ensemble::client_problem::{ClientProblem, Growing, LoadKind, Refusal},
     znodes::usage::PACKET_LIMIT,
 };
@@ -11,7 +12,7 @@ use crate::{
     time::Span,
 };
 
-pub fn fact(problem: ClientProblem) -> String {
+pub fn fact(problem: ClientProblem, now: Timestamp) -> String {
     let end = || thousands(i32::MAX.unsigned_abs().into());
     match problem {
         ClientProblem::EphemeralPaths { znodes, bytes: size, max_buffer } => message!(
@@ -107,6 +108,27 @@ pub fn fact(problem: ClientProblem) -> String {
                 load(of)
             )
         }
+        ClientProblem::Deleted { znodes, of, whole_at } => message!(
+            "About {} of {} were deleted in the minutes after {}, not counting queues, locks and \
+             ephemeral znodes.",
+            "在 {2} 之后的几分钟内，{1}中约有 {0} 个被删除（不含队列、锁和临时 znode）。",
+            thousands(znodes),
+            count::znodes(of),
+            (TIME.timestamp)(whole_at, now)
+        ),
+        ClientProblem::Expiring { expired, ended, timeout_ms, was_healthy } => message!(
+            "In the last 15 minutes, {} sessions have expired. One client has lost {}, with a \
+             timeout of {} ms.{}",
+            "最近 15 分钟内有 {} 个会话过期。某个客户端失去了 {} 个会话，其超时为 {} 毫秒。{}",
+            thousands(expired.into()),
+            thousands(ended.min(expired).into()),
+            thousands(timeout_ms.into()),
+            if was_healthy {
+                text!(" The ensemble was healthy meanwhile.", "其间集群一直健康。")
+            } else {
+                ""
+            }
+        ),
         ClientProblem::Unserved { member: Some(myid) } => message!(
             "Member {myid} answers polls, but serves no new client. Menagerie's last three \
              sessions with it have failed.",
@@ -186,6 +208,14 @@ pub const fn advice(problem: ClientProblem) -> &'static str {
         ClientProblem::Jump { .. } => text!(
             "check under Clients whether that is intended.",
             "在“客户端”页确认这是否符合预期。"
+        ),
+        ClientProblem::Deleted { .. } => text!(
+            "if that was a mistake, stop the client that deleted them, and bring them back.",
+            "如果这是误操作，请先停止执行删除的客户端，再找回这些 znode。"
+        ),
+        ClientProblem::Expiring { .. } => text!(
+            "look for pauses, crashes or a broken network at that client, or raise its timeout.",
+            "排查该客户端的停顿、崩溃或网络故障，或调大其会话超时。"
         ),
         ClientProblem::Unserved { member: Some(_) } => {
             text!(

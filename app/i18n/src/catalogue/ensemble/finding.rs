@@ -11,7 +11,7 @@ use super::{
         time::TIME,
     },
     advice::advice,
-    client_problem,
+    client_problem, data_loss,
     explanation::EXPLANATION,
     owner::OWNER,
     release, remedy, server_fault,
@@ -82,6 +82,10 @@ pub const FINDINGS: FindingMessages = FindingMessages {
     explanation: EXPLANATION,
     remedy: remedy::label,
     command_note: remedy::command_note,
+    accept_loss_detail: text!(
+        "This ends the finding and its alert. The backups stay.",
+        "这会结束该问题及其告警。备份会保留。"
+    ),
     firing_alerts: |n| {
         message!(
             "See {}",
@@ -127,6 +131,7 @@ fn kind(key: &str) -> &'static str {
     match key {
         "member_down" => text!("Member down", "成员宕机"),
         "member_not_serving" => text!("Member not serving", "成员未提供服务"),
+        "member_leaving" => text!("Pod being deleted", "Pod 正在删除"),
         "member_stays_out" => text!("Member can't rejoin", "成员无法重新加入"),
         "image_gone" => text!("Image can't be pulled", "无法拉取镜像"),
         "object_missing" => text!("Missing Kubernetes object", "缺少 Kubernetes 对象"),
@@ -160,6 +165,9 @@ fn kind(key: &str) -> &'static str {
         "voters_scaled_away" => text!("Voters scaled away", "投票成员被缩容"),
         "two_leaders" => text!("Two leaders", "出现两个 Leader"),
         "data_differs" => text!("Members with different data", "成员数据不一致"),
+        "data_vanished" => text!("Data has vanished", "数据消失"),
+        "rollout_loses_data" => text!("Rollout about to lose data", "滚动发布即将丢失数据"),
+        "mass_deletion" => text!("Many znodes deleted", "大量 znode 被删除"),
         "single_member" => text!("Single member", "单成员"),
         "even_voters" => text!("Even number of voters", "投票成员为偶数"),
         "mixed_versions" => text!("Mixed versions", "版本不一致"),
@@ -337,6 +345,23 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
                 state_since(text!("unreachable", "无法联系"), at)
             )
         }
+        Finding::StrayHosts { hosts } => plural!(
+            hosts.len(),
+            [
+                "The connect string names {}, which isn't known to be a member. The ensemble's \
+                 server list doesn't have it.",
+                "The connect string names {}, which aren't known to be members. The ensemble's \
+                 server list doesn't have them."
+            ],
+            ["连接字符串中的 {} 未被确认为成员，集群的服务器列表中没有它。"],
+            list(hosts)
+        ),
+        Finding::MemberFarBehind { myid, zxid, ahead, ahead_zxid } => message!(
+            "Member {myid} was last seen at zxid {zxid}, and member {ahead} at {ahead_zxid}. It \
+             hasn't caught up, and may not finish its sync in time.",
+            "成员 {myid} 最后一次被看到时位于 zxid {zxid}，而成员 {ahead} 位于 \
+             {ahead_zxid}。它尚未追上，可能无法按时完成同步。"
+        ),
         Finding::MemberLags { myid, behind } => {
             message!(
                 "Member {myid} is {} behind the leader.",
@@ -460,7 +485,7 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
                  会被拒绝。"
             )
         }
-        Finding::Clients { problem } => client_problem::fact(*problem),
+        Finding::Clients { problem } => client_problem::fact(*problem, now),
         Finding::CertificateExpiry { pod, at } => {
             message!(
                 "The TLS certificate of {pod} is valid only until {}.",
@@ -492,6 +517,12 @@ fn fact(finding: &Finding, now: Timestamp) -> String {
              empty ensemble could take this one's place.",
             "尚未防范卷丢失：若大多数卷同时丢失，一个新的空集群可能取而代之。"
         ),
+        Finding::MemberLeaving { myid, pod } => message!(
+            "Voter {myid} still serves, but its pod {pod} is being deleted.",
+            "投票成员 {myid} 仍在服务，但其 Pod {pod} 正在删除。"
+        ),
+        Finding::DataVanished { loss } => data_loss::fact(loss, now),
+        Finding::RolloutLosesData { members } => data_loss::rollout_fact(members),
         Finding::RolloutRunning { updated, replicas } => {
             message!(
                 "Kubernetes rollout in progress: {updated} of {replicas} pods updated.",

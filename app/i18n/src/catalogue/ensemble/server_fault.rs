@@ -322,6 +322,14 @@ pub fn fact(members: &[MyId], fault: &ServerFault) -> String {
             ],
             ["{subject}大部分时间都因 CPU 上限而被限流。"]
         ),
+        ServerFault::NoClientPort => plural!(
+            members.len(),
+            [
+                "{subject} has joined the quorum, but no client port is configured.",
+                "{subject} have joined the quorum, but no client port is configured."
+            ],
+            ["{subject}已加入法定人数，但没有配置客户端端口。"]
+        ),
         ServerFault::FileLimitReached => plural!(
             members.len(),
             [
@@ -556,6 +564,10 @@ pub const fn advice(fault: &ServerFault) -> &'static str {
         ServerFault::CpuThrottled => {
             text!("raise or remove the CPU limit.", "提高或取消 CPU 上限。")
         }
+        ServerFault::NoClientPort => text!(
+            "add clientPort=2181, or ;2181 to each server line.",
+            "添加 clientPort=2181，或在每个 server 行末尾加上 ;2181。"
+        ),
         ServerFault::FileLimitReached => text!(
             "close the connections that clients have leaked, or raise the container's limit of \
              open files.",

@@ -58,6 +58,10 @@ pub(super) fn fact(problem: TenantProblem) -> String {
             "The shared ensemble is stopped, or has no quorum.",
             "共享集群已停止或失去法定人数。"
         ),
+        TenantProblem::HostLostData => message!(
+            "The shared ensemble serves again without some of its data, which may be this tenant's.",
+            "共享集群恢复服务后缺少部分数据，其中可能包含此租户的数据。"
+        ),
         TenantProblem::HostAtRisk => {
             message!("The shared ensemble is at risk.", "共享集群存在风险。")
         }
@@ -102,6 +106,10 @@ pub(super) const fn advice(problem: TenantProblem) -> &'static str {
                 "如果情况持续，请联系运维共享集群的团队。"
             )
         }
+        TenantProblem::HostLostData => text!(
+            "check the tenant's znodes, and ask the team that runs the shared ensemble to restore it.",
+            "检查此租户的 znode，并请运维共享集群的团队进行恢复。"
+        ),
         TenantProblem::Refused => text!(
             "ask the shared ensemble's administrators to check the tenant's user, and the ACL of \
              its chroot.",

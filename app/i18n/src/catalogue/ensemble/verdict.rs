@@ -34,6 +34,16 @@ fn headline(status: &EnsembleStatus, now: Timestamp) -> String {
         Headline::Maintenance(maintenance) => {
             maintenance_headline(status.health, (HEALTH.maintenance)(maintenance))
         }
+        Headline::DataVanished(at) => {
+            message!(
+                "Data has vanished, as seen at {}",
+                "{} 发现数据消失",
+                (TIME.timestamp)(at, now)
+            )
+        }
+        Headline::RolloutLosesData => {
+            message!("A rollout is about to lose the data", "滚动发布即将导致数据丢失")
+        }
         Headline::TwoLeaders(members) => {
             message!(
                 "Two leaders since {since}: members {}",

@@ -2,7 +2,7 @@
 //! change.
 
 use super::Finding;
-use crate::ensemble::client_problem::ClientProblem;
+use crate::ensemble::{client_problem::ClientProblem, data_loss};
 use crate::tenants::TenantProblem;
 
 impl Finding {
@@ -11,6 +11,7 @@ impl Finding {
         match self {
             Finding::MemberDown { .. } => "member_down",
             Finding::MemberNotServing { .. } => "member_not_serving",
+            Finding::MemberLeaving { .. } => "member_leaving",
             Finding::MemberCannotJoin { .. } => "member_stays_out",
             Finding::ImagePullFailed { .. } => "image_gone",
             Finding::ObjectMissing { .. } => "object_missing",
@@ -22,6 +23,8 @@ impl Finding {
             Finding::ExternalMembers { .. } => "members_elsewhere",
             Finding::ListsDiffer { .. } => "server_lists_differ",
             Finding::ForeignServerList { .. } => "foreign_server_list",
+            Finding::StrayHosts { .. } => "stray_hosts",
+            Finding::MemberFarBehind { .. } => "member_far_behind",
             Finding::MemberUnreachable { .. } => "member_unreachable",
             Finding::MemberLags { .. } => "member_lags",
             Finding::NotInVotingView { .. } => "member_without_vote",
@@ -33,6 +36,8 @@ impl Finding {
             | Finding::DataDisputed { .. }
             | Finding::ZnodeCountDiffers { .. }
             | Finding::DigestDiffers { .. } => "data_differs",
+            Finding::DataVanished { .. } => data_loss::KIND,
+            Finding::RolloutLosesData { .. } => "rollout_loses_data",
             Finding::SingleMember => "single_member",
             Finding::EvenVoters { .. } => "even_voters",
             Finding::MixedVersions { .. } => "mixed_versions",
@@ -63,8 +68,8 @@ impl Finding {
         }
     }
 
-    /// Returns whether a user can accept the finding as deliberate or postponed. Findings that cost
-    /// members, data or clients can't be accepted.
+    /// Returns whether a user can accept the finding for a time, as deliberate or postponed.
+    /// Findings that cost members, data or clients can't be hidden like that.
     pub const fn can_be_accepted(&self) -> bool {
         matches!(
             self,
@@ -87,12 +92,15 @@ impl Finding {
                         | ClientProblem::Quota { is_rejecting: false, .. }
                         | ClientProblem::Growth { .. }
                         | ClientProblem::Jump { .. }
+                        | ClientProblem::Deleted { .. }
+                        | ClientProblem::Expiring { .. }
                 }
                 | Finding::CertificateExpiry { .. }
                 | Finding::ClockDiffers { .. }
                 | Finding::AclsSkipped { .. }
                 | Finding::SnapshotsOpen { .. }
                 | Finding::Address { .. }
+                | Finding::StrayHosts { .. }
                 | Finding::Tenant { problem: TenantProblem::OpenZnodes { .. } }
                 | Finding::ExternalMembers { in_sync: true, .. }
         )

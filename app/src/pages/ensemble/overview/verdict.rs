@@ -71,8 +71,9 @@ fn next_step(page: &EnsemblePage) -> impl IntoView + use<> {
     let cure = cause
         .and_then(|(finding, diagnosis)| finding_text.remedy_advice(finding, &diagnosis.remedies));
     // The status knows no alerts, so its advice would be that no action is needed.
-    let has_only_alerts =
-        page.alerts > 0 && status.health == Health::Healthy && page.leading_finding().is_none();
+    let has_only_alerts = page.alerts > 0
+        && status.health == Health::Healthy
+        && page.open_findings().next().is_none();
     let sentence = |label: &'static str, content: String| {
         (!content.is_empty()).then(|| {
             view! {

@@ -3,9 +3,10 @@
 use std::{collections::HashSet, mem::discriminant};
 
 use menagerie_model::{
-    ServerFault, Timestamp,
+    ServerFault, Timestamp, Zxid,
     ensemble::{
         client_problem::{ClientProblem, Growing, LoadKind, Refusal},
+        data_loss::{DataLoss, LastBackup, TreeSample},
         finding::{DownCause, Finding, SkippedBy},
         operator_problem::{OperatorProblem, UnappliedChange},
     },
@@ -14,6 +15,7 @@ use menagerie_model::{
 use strum::EnumCount;
 
 const AT: Timestamp = Timestamp::from_ms(0);
+const TREE: TreeSample = TreeSample { at: AT, zxid: Zxid(3), znodes: 3, persistent: None };
 
 /// Fails if a variant has no sample.
 fn complete<T: EnumCount>(samples: Vec<T>) -> Vec<T> {
@@ -51,6 +53,8 @@ pub fn findings() -> Vec<Finding> {
         Finding::ListsDiffer { counts: vec![] },
         Finding::ForeignServerList { ensemble: text() },
         Finding::MemberUnreachable { myid: 3, pod: text(), since: None },
+        Finding::StrayHosts { hosts: vec![text()] },
+        Finding::MemberFarBehind { myid: 3, zxid: Zxid(3), ahead: 1, ahead_zxid: Zxid(3) },
         Finding::MemberLags { myid: 3, behind: 3 },
         Finding::NotInVotingView { myid: 3, pod: text() },
         Finding::NoLeader,
@@ -61,6 +65,11 @@ pub fn findings() -> Vec<Finding> {
         Finding::DataDisputed { members: vec![2, 3] },
         Finding::ZnodeCountDiffers { myid: 3, znodes: 3, leader_znodes: 3 },
         Finding::DigestDiffers { myid: 3, transactions: 3 },
+        Finding::MemberLeaving { myid: 3, pod: text() },
+        Finding::DataVanished {
+            loss: DataLoss { before: TREE, after: TREE, backup: LastBackup::At(AT) },
+        },
+        Finding::RolloutLosesData { members: vec![1] },
         Finding::SingleMember,
         Finding::EvenVoters { voters: 3 },
         Finding::MixedVersions { versions: vec![] },
@@ -103,6 +112,8 @@ fn client_problems() -> Vec<ClientProblem> {
         ClientProblem::Refused { reason: Refusal::Login, attempts: 3 },
         ClientProblem::Growth { of: Growing::Tree, per_hour: 3, hours_left: 3 },
         ClientProblem::Jump { of: LoadKind::Writes, from: 3, to: 3 },
+        ClientProblem::Expiring { expired: 3, ended: 3, timeout_ms: 3, was_healthy: true },
+        ClientProblem::Deleted { znodes: 3, of: 3, whole_at: AT },
         ClientProblem::Unserved { member: Some(3) },
     ])
 }
@@ -152,6 +163,7 @@ fn faults() -> Vec<ServerFault> {
         ServerFault::LongPauses,
         ServerFault::CpuThrottled,
         ServerFault::FileLimitReached,
+        ServerFault::NoClientPort,
         ServerFault::AwaitsReadyPod { pod: text() },
         ServerFault::AddressOutdated { myid: 3, host: text(), address: text() },
     ])

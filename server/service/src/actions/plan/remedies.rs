@@ -130,6 +130,8 @@ impl ActionService {
             Remedy::Backups => {
                 rights.is_some_and(|rights| self.backups.backup_summary(rights, name).is_some())
             }
+            Remedy::Restore { .. } => may(Verb::Admin) && self.backups.has_backups(&status),
+            Remedy::AcceptLoss => rights.is_some() && may(Verb::Configure),
             Remedy::Credentials => may(Verb::Admin),
             Remedy::Command(Purpose::ExpandVolume, _) => self
                 .member_claims(&status)

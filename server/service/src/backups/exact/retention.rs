@@ -27,7 +27,7 @@ impl BackupService {
 
     /// A row stays if its file can't be removed, so that the next run tries again.
     pub(super) async fn remove_old_exact_backups(&self, name: &EnsembleName) -> Result<()> {
-        if self.store.are_exact_backups_in_use(name).await? {
+        if self.has_lost_data(name) || self.store.are_exact_backups_in_use(name).await? {
             return Ok(());
         }
         let keep = self.load_schedule(name).await?.effective().keep.into();

@@ -17,7 +17,7 @@ use super::{MIN_INTERVAL_MS, Scene};
 use crate::clients::MAX_AGE;
 
 /// Listing costs a member time for each session, so the pause between two lists grows with them.
-const PAUSE_MS_PER_SESSION: i64 = 10;
+pub const PAUSE_MS_PER_SESSION: i64 = 10;
 /// The addresses whose pods one run looks up. The sessions of the others wait for the next.
 const MAX_LOOKUPS: usize = 50;
 /// A pod can connect before Kubernetes lists its address, and a lookup can fail. So it is repeated

@@ -16,7 +16,7 @@ use menagerie_model::{
     znodes::{
         ZnodePath,
         change::{Quota, QuotaLimit},
-        usage::Branch,
+        usage::{Branch, Outline},
     },
 };
 use menagerie_state::is_client_finding;
@@ -138,9 +138,15 @@ impl TreeCheck {
         has_reason && scene.has_waited(Some(at), pause_ms)
     }
 
-    pub async fn run(&mut self, scene: &Scene<'_>, is_growing: bool) {
-        let Some(current) = Progress::read(scene) else { return };
-        let should_measure = self.should_measure(scene, current, is_growing);
+    /// Returns the tree's outline if it has measured that.
+    pub async fn run(
+        &mut self,
+        scene: &Scene<'_>,
+        is_growing: bool,
+        needs_outline: bool,
+    ) -> Option<Outline> {
+        let current = Progress::read(scene)?;
+        let should_measure = needs_outline || self.should_measure(scene, current, is_growing);
         // Another leader has counts of its own.
         let last = self
             .checked
@@ -182,6 +188,7 @@ impl TreeCheck {
             self.reports.clear();
         }
         self.has_failed = result.is_none();
+        result?
     }
 
     async fn read(
@@ -190,8 +197,9 @@ impl TreeCheck {
         session: &Session,
         should_measure: bool,
         is_growing: bool,
-    ) -> Result<(), ReadError> {
+    ) -> Result<Option<Outline>, ReadError> {
         session.sync().await?;
+        let mut outline = None;
         if should_measure {
             let (usage, detail) = session.usage(&ZnodePath::root(), scene.now).await?;
             self.suspects.add(&usage.wide, &usage.counters);
@@ -203,6 +211,7 @@ impl TreeCheck {
             self.growing_branch =
                 fastest_growing(&self.branches, &branches).map(|path| scene.znode_clue(path));
             self.branches = branches;
+            outline = Some(detail.outline);
         }
         self.suspects = self.suspects.reread(session).await?;
         let quotas = session.quotas().await?;
@@ -213,7 +222,7 @@ impl TreeCheck {
         let mut problems = quota_problems(&quotas, |top| self.is_rejecting(top, scene.now));
         problems.extend(self.suspects.problems());
         self.reports = to_reports(scene, problems);
-        Ok(())
+        Ok(outline)
     }
 
     fn is_rejecting(&self, top: &str, now: Timestamp) -> bool {

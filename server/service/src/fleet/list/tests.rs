@@ -1,4 +1,5 @@
 use menagerie_i18n::Messages;
+use menagerie_model::ensemble::finding::Finding;
 use menagerie_model::{IntoEnumIterator, Maintenance};
 use menagerie_state::example::{StatusBuilder, status};
 

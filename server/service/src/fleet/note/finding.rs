@@ -8,10 +8,13 @@ use menagerie_core::{
     error::{Error, Result},
 };
 use menagerie_model::{
-    EnsembleName, Verb,
+    EnsembleName, EnsembleStatus, Verb,
     access::Scope,
     audit::AuditAction,
-    ensemble::finding::{Finding, acceptance::Acceptance},
+    ensemble::{
+        data_loss::{self, DataLoss},
+        finding::{Finding, acceptance::Acceptance},
+    },
     error::AppError,
     timestamp::DAY,
 };
@@ -80,7 +83,7 @@ impl FleetService {
             .collect()
     }
 
-    /// Accepts one of an ensemble's current findings.
+    /// Accepts one of an ensemble's current findings: a loss of data for good, any other for a time.
     #[boxed]
     pub async fn accept_finding(
         &self,
@@ -90,6 +93,9 @@ impl FleetService {
     ) -> Result<()> {
         cx.authorize(Verb::Configure, name)?;
         let status = self.lookup.status_of(name)?;
+        if let Some(loss) = status.data_loss().filter(|_| form.kind == data_loss::KIND) {
+            return self.accept_loss(cx, &status, loss, &form.reason).await;
+        }
         let is_acceptable = status
             .findings
             .iter()
@@ -118,6 +124,31 @@ impl FleetService {
             .with_change(None, Some(after));
         self.store.accept_finding(&accepted, &intent).await?;
         self.refresh_after_commit().await;
+        Ok(())
+    }
+
+    async fn accept_loss(
+        &self,
+        cx: &RequestContext,
+        status: &EnsembleStatus,
+        loss: &DataLoss,
+        reason: &str,
+    ) -> Result<()> {
+        let now = self.clock.now();
+        let after = json!({
+            "finding": data_loss::KIND,
+            "noticedAt": loss.after.at.rfc3339(),
+            "znodesBefore": loss.before.znodes,
+            "znodesAfter": loss.after.znodes,
+        });
+        let intent = AuditIntent::new(cx, AuditAction::AcceptFinding, now)
+            .with_ensemble(&status.name)
+            .with_reason(validate_reason(reason)?)
+            .with_change(None, Some(after));
+        if !self.store.end_data_loss(&status.uid, loss.after.at, Some(&intent), now).await? {
+            return Err(unknown_finding(data_loss::KIND, "It has ended, or isn't recorded yet."));
+        }
+        self.state.end_loss(status, now);
         Ok(())
     }
 

@@ -240,6 +240,15 @@ fn crash_loop_keeps_its_health_and_its_cause() {
 }
 
 #[test]
+fn members_without_a_client_port_are_not_called_leaderless() {
+    let closed = (1..=3).fold(ensemble("orders").voters(3).later(2_000), |fixture, myid| {
+        fixture.refusing(myid).logs(myid, logged(ServerFault::NoClientPort))
+    });
+    assert_eq!(faults(&closed), [(vec![1, 2, 3], ServerFault::NoClientPort)]);
+    assert!(!format!("{:?}", closed.status()).contains("NoLeader"));
+}
+
+#[test]
 fn exit_code_counts_only_if_it_has_one_meaning() {
     let exited = |code| {
         three_voters()

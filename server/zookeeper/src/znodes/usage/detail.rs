@@ -59,6 +59,7 @@ impl DetailTally {
         UsageDetail {
             nested: self.nested.into_values().map(Sum::into_branch).filter(is_notable).collect(),
             largest: self.largest,
+            ..UsageDetail::default()
         }
     }
 }
