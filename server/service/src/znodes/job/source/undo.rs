@@ -213,8 +213,8 @@ impl Source for Undo<'_> {
                     if stat.is_ephemeral() || found.checksum != checksum(write.data()) {
                         return Err(superseded(path));
                     }
-                    let may_be_interim = interim_acl::is_needed(&reading.session, write);
-                    recreated.push((path.clone(), acl.clone(), may_be_interim));
+                    // Only a znode that has had children has a counter.
+                    recreated.push((path.clone(), acl.clone(), sequence.is_some()));
                     // An interrupted undo may have left it without its counter and version.
                     let next = sequence.filter(|next| *next > stat.next_sequence());
                     batch.counters.extend(next.map(|next| Counter { parent: path.clone(), next }));
@@ -251,9 +251,9 @@ impl Source for Undo<'_> {
             }
         }
         self.entries.extend(pairs.rev().map(|(entry, _)| entry));
-        let checks = recreated.iter().map(|(path, acl, may_be_interim)| {
-            has_interim_acl(&reading.session, path, acl, *may_be_interim)
-        });
+        let checks = recreated
+            .iter()
+            .map(|(path, acl, is_parent)| has_interim_acl(&reading.session, path, acl, *is_parent));
         let are_interim = join_limited(checks.collect()).await?;
         for ((path, acl, _), is_interim) in recreated.into_iter().zip(are_interim) {
             batch.final_acls.extend(is_interim.then_some((path, acl)));
@@ -306,21 +306,23 @@ async fn read_found(session: &Session, entries: &[UndoEntry]) -> Read<Vec<Option
 /// Fails unless a znode that is back has the ACL that it was deleted with, or the interim one of an
 /// interrupted undo.
 ///
-/// A user may have added the permission to create, because its children can't come back without it.
+/// A user may have let a parent create, because its children can't come back otherwise.
 async fn has_interim_acl(
     session: &Session,
     path: &ZnodePath,
     acl: &[Acl],
-    may_be_interim: bool,
+    is_parent: bool,
 ) -> Read<bool> {
-    let without_create = |acl: &[Acl]| -> Vec<Acl> {
-        acl.iter().map(|entry| Acl { create: false, ..entry.clone() }).collect()
+    let adds_create = |present: &[Acl]| {
+        let is_opened = |(present, entry): (&Acl, &Acl)| {
+            *present == Acl { create: entry.create || present.create, ..entry.clone() }
+        };
+        present.len() == acl.len() && present.iter().zip(acl).all(is_opened)
     };
     match read_acl(session, path).await? {
-        Some(present) if may_be_interim && is_same_acl(&present, &interim_acl::widen(acl)) => {
-            Ok(true)
-        }
-        Some(present) if is_same_acl(&without_create(&present), &without_create(acl)) => Ok(false),
+        Some(present) if is_same_acl(&present, acl) => Ok(false),
+        Some(present) if is_parent && is_same_acl(&present, &interim_acl::widen(acl)) => Ok(true),
+        Some(present) if is_parent && adds_create(&present) => Ok(false),
         Some(_) => Err(superseded(path)),
         None => Err(ZnodeAccessError::Denied(path.clone())),
     }
