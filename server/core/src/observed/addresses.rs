@@ -32,7 +32,8 @@ pub struct Addresses {
     /// connect string.
     pub votes: Option<Votes>,
     pub members: Vec<Endpoint>,
-    /// The addresses in the connect string. They take sessions when no member is known to.
+    /// The addresses in the connect string, without the strays. They take sessions when no member
+    /// is known to.
     pub entry_points: Vec<Endpoint>,
     /// The hosts of the connect string that aren't known to lead to a member.
     pub strays: Vec<String>,

@@ -110,26 +110,30 @@ impl Survey<'_> {
 
     /// Returns the hosts of the connect string that aren't known to lead to a member, if others
     /// are. Otherwise they are probably load balancers.
-    fn strays(&self, members: &[PlacedMember]) -> Vec<String> {
+    fn strays(&self, members: &[PlacedMember]) -> Vec<&HostPort> {
         let entries = self.entry_points();
+        let lacks_address = members.iter().any(|member| member.endpoint.ip.is_err());
         let leads_to_member = |entry: &Endpoint| {
             let is_at_entry = |endpoint: &Endpoint| {
                 endpoint.label == entry.label
                     || (entry.ip.is_ok() && endpoint.address() == entry.address())
             };
-            self.is_listed(entry)
-                || self.identities.get(&entry.label) == Some(&Identity::Several)
+            // A silent host may be the way to a member that has none yet.
+            let identity = self.identities.get(&entry.label);
+            identity.map_or(lacks_address, |identity| *identity == Identity::Several)
+                || self.is_listed(entry)
                 || members.iter().any(|member| is_at_entry(&member.endpoint))
         };
-        let is_stray = |HostPort { host, port }: &&HostPort| {
-            let is_its_entry = |entry: &&Endpoint| {
-                let has_its_ip = entry.ip.is_ok_and(|ip| self.ips(host).contains(&ip));
-                entry.port == *port && (entry.host == *host || has_its_ip)
-            };
-            !entries.iter().filter(is_its_entry).any(leads_to_member)
+        let is_stray = |host: &&HostPort| {
+            !entries.iter().filter(|entry| self.is_entry_of(host, entry)).any(leads_to_member)
         };
-        let strays: Vec<_> = self.hosts.iter().filter(is_stray).map(ToString::to_string).collect();
+        let strays: Vec<_> = self.hosts.iter().filter(is_stray).collect();
         if strays.len() < self.hosts.len() { strays } else { Vec::new() }
+    }
+
+    fn is_entry_of(&self, HostPort { host, port }: &HostPort, entry: &Endpoint) -> bool {
+        let has_its_ip = entry.ip.is_ok_and(|ip| self.ips(host).contains(&ip));
+        entry.port == *port && (entry.host == *host || has_its_ip)
     }
 
     fn place(&self, server: &ConfigServer, entries: &[Endpoint]) -> Endpoint {
@@ -348,6 +352,10 @@ pub fn to_observed(
     now: Timestamp,
 ) -> ObservedEnsemble {
     let members = survey.members();
+    let strays = survey.strays(&members);
+    // A session there could reach another tree.
+    let mut entry_points = survey.entry_points();
+    entry_points.retain(|entry| !strays.iter().any(|stray| survey.is_entry_of(stray, entry)));
     ObservedEnsemble {
         created_at: Some(stored.created_at),
         replicas: members.len() as u16,
@@ -364,9 +372,9 @@ pub fn to_observed(
         addresses: Some(Arc::new(Addresses {
             uses_tls: survey.uses_tls,
             votes: survey.config.map(|config| config.votes.clone()),
-            strays: survey.strays(&members),
+            strays: strays.iter().map(ToString::to_string).collect(),
             members: members.into_iter().map(|member| member.endpoint).collect(),
-            entry_points: survey.entry_points(),
+            entry_points,
             accepted_at,
         })),
         ..ObservedEnsemble::new(
