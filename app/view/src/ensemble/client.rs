@@ -90,6 +90,11 @@ impl Coverage {
         self.knows_members && self.silent.is_empty() && self.unasked.is_empty()
     }
 
+    /// Returns whether the list has all clients. While no member serves, they may only be waiting.
+    pub const fn has_all_clients(&self) -> bool {
+        self.is_complete() && self.listed > 0
+    }
+
     /// Returns whether nothing is known about the clients.
     pub const fn is_empty(&self) -> bool {
         self.listed == 0 && !self.is_complete()

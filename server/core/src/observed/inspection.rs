@@ -10,6 +10,8 @@ use menagerie_model::{
 /// A server that fails logs its cause and then a general message. Lines this close together belong
 /// to one failure.
 const SAME_FAILURE_MS: i64 = 5_000;
+/// For how long after a server has joined its own name may still fail to resolve.
+const SAME_START_MS: i64 = 60_000;
 
 /// The meaning of a log line, or of a file in the container.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,7 +124,7 @@ impl Inspection {
         let follows_its_cause = |old: &Sighting| match (&old.sign, &new.sign) {
             // It is logged only once, and a passing fault may follow.
             (Sign::Fault { fault: ServerFault::NoClientPort, .. }, Sign::Fault { fault, .. }) => {
-                fault.may_be_transient()
+                fault.may_be_transient() && new.at < old.at.plus_ms(SAME_START_MS)
             }
             // That includes the server's last words on standard error, which repeat the message
             // without its exception.

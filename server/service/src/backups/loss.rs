@@ -3,11 +3,11 @@
 
 use menagerie_core::error::Result;
 use menagerie_model::{
-    EnsembleName, EnsembleStatus, Timestamp, Uid,
+    EnsembleName, EnsembleStatus, Member, Timestamp, Uid,
     actions::{ActionKind, data::DataAction, restore::RestoreStep},
     audit::{AuditAction, AuditResult},
     backups::BackupState,
-    ensemble::data_loss::{DataLoss, LastBackup},
+    ensemble::data_loss::{DataLoss, LastBackup, TreeSample},
     operations::{Operation, OperationState},
     plan::Step,
     timeline::Event,
@@ -67,8 +67,10 @@ impl BackupService {
     /// Bringing back the root is the restore of an ensemble whose files Menagerie can't replace.
     async fn is_imported(&self, status: &EnsembleStatus, loss: &DataLoss) -> Result<bool> {
         // A small import at the root restores nothing.
-        let had = loss.before.persistent.unwrap_or(loss.before.znodes);
-        if status.znodes.is_none_or(|znodes| znodes * 2 <= had) {
+        let is_refilled = |tree: TreeSample| tree.client_znodes() * 2 > loss.before.client_znodes();
+        let leader = status.leader.and_then(|index| status.members.get(usize::from(index)));
+        if is_refilled(loss.after) || !leader.and_then(Member::tree_sample).is_some_and(is_refilled)
+        {
             return Ok(false);
         }
         let root = ZnodePath::root();

@@ -5,7 +5,7 @@ use std::time::Duration;
 use menagerie_core::{context::RequestContext, error::LogError};
 use menagerie_model::EnsembleName;
 use menagerie_view::ensemble::{
-    client::{ClientSession, Clients, Connected, ConnectedClient},
+    client::{ClientSession, Connected, ConnectedClient},
     client_load::{ClientOwner, LoadQuery},
 };
 
@@ -30,7 +30,7 @@ impl ClientService {
             session.user.is_none() && !session.is_own && !readable.includes(session)
         };
         let is_complete =
-            Self::has_all_sessions(&clients) && !clients.sessions.iter().any(is_undecided);
+            clients.coverage.has_all_clients() && !clients.sessions.iter().any(is_undecided);
         clients.sessions.retain(|session| readable.includes(session));
         let (workloads, more) = workloads::group(clients.sessions, &LoadQuery::default());
         let others = workloads.iter().filter(|workload| workload.owner != ClientOwner::Menagerie);
@@ -50,14 +50,9 @@ impl ClientService {
         clients.sessions.retain(|session| !session.is_own);
         self.describe_sessions(name, &mut clients.sessions).await;
         let has_others = clients.sessions.iter().any(|session| !session.is_own);
-        if !has_others && !Self::has_all_sessions(&clients) {
+        if !has_others && !clients.coverage.has_all_clients() {
             return None;
         }
         Some(has_others)
-    }
-
-    /// Without a member that serves, the clients may only be waiting.
-    const fn has_all_sessions(clients: &Clients) -> bool {
-        clients.coverage.is_complete() && clients.coverage.listed > 0
     }
 }

@@ -35,7 +35,8 @@ impl ClientService {
         });
         let (workloads, _) = workloads::group(clients.sessions, &LoadQuery::default());
         let names: BTreeSet<String> = workloads.iter().map(|workload| workload.key()).collect();
-        (!names.is_empty() || clients.coverage.is_complete()).then(|| names.into_iter().collect())
+        (!names.is_empty() || clients.coverage.has_all_clients())
+            .then(|| names.into_iter().collect())
     }
 
     /// Lists the clients that have ephemeral znodes or watches in a tenant's chroot, and aren't
@@ -75,7 +76,7 @@ impl ClientService {
         });
         Ok(Connected {
             clients: outsiders.collect(),
-            is_complete: is_known && clients.coverage.is_complete() && more == 0,
+            is_complete: is_known && clients.coverage.has_all_clients() && more == 0,
         })
     }
 }

@@ -83,7 +83,9 @@ pub fn explain(mut scene: Scene<'_>, findings: &mut Vec<Finding>) -> Vec<(Findin
     let mut explained = find_causes(&mut scene);
     let is_outage_explained = scene.is_outage_explained();
     // Such a member has logged that there is a leader, and can't be asked.
-    if explained.iter().any(|(cause, _)| cause.fault() == Some(&ServerFault::NoClientPort)) {
+    if explained.iter().any(|(cause, _)| cause.fault() == Some(&ServerFault::NoClientPort))
+        && !scene.voters().any(|voter| voter.member.state.responds())
+    {
         findings.retain(|finding| *finding != Finding::NoLeader);
     }
     let mut waiting = Vec::new();

@@ -7,6 +7,8 @@ use crate::projection::MemberView;
 
 /// A leader keeps this many transactions in memory. Beyond that, it may have to send a snapshot.
 const COMMITTED_LOG: u64 = 500;
+/// Fewer count after an election, because the rest of the earlier epoch is unknown.
+const MIN_IN_LATER_EPOCH: u32 = 100;
 
 pub fn check(views: &[MemberView<'_>], has_leader: bool, now: Timestamp) -> Vec<Finding> {
     let last_zxid = |member: &Member| Some(member.srvr.as_ref()?.value.zxid);
@@ -26,9 +28,12 @@ pub fn check(views: &[MemberView<'_>], has_leader: bool, now: Timestamp) -> Vec<
     far_behind.collect()
 }
 
-/// The number of transactions between two epochs is unknown.
 const fn is_far_behind(zxid: Zxid, newest: Zxid) -> bool {
-    zxid.0 + COMMITTED_LOG < newest.0 && newest.counter() > 0
+    if zxid.epoch() < newest.epoch() {
+        newest.counter() > MIN_IN_LATER_EPOCH
+    } else {
+        zxid.0 + COMMITTED_LOG < newest.0
+    }
 }
 
 #[cfg(test)]

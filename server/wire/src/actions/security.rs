@@ -112,7 +112,8 @@ impl Security {
             .iter()
             .map(|(user, passwords)| (user.as_str(), passwords))
             .chain([(SUPER_USER, &security.super_user)]);
-        let clients = overview.plaintext_clients.filter(|clients| clients.coverage.is_complete());
+        let clients =
+            overview.plaintext_clients.filter(|clients| clients.coverage.has_all_clients());
         Self {
             tls: security.certificate_source().map_or_else(|| "off".into(), ToString::to_string),
             certificate_expires_at: overview.certificate_expires_at.map(Time::from),

@@ -117,9 +117,9 @@ pub fn fact(problem: ClientProblem, now: Timestamp) -> String {
             (TIME.timestamp)(whole_at, now)
         ),
         ClientProblem::Expiring { expired, ended, timeout_ms, was_healthy } => message!(
-            "In the last 15 minutes, {} sessions have expired. One client has lost {}, with a \
-             timeout of {} ms.{}",
-            "最近 15 分钟内有 {} 个会话过期。某个客户端失去了 {} 个会话，其超时为 {} 毫秒。{}",
+            "In the last 15 minutes, at least {} sessions have expired. One client has lost {}, \
+             with a timeout of {} ms.{}",
+            "最近 15 分钟内至少有 {} 个会话过期。某个客户端失去了 {} 个会话，其超时为 {} 毫秒。{}",
             thousands(expired.into()),
             thousands(ended.min(expired).into()),
             thousands(timeout_ms.into()),

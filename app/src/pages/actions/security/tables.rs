@@ -102,7 +102,7 @@ pub fn plaintext_clients(name: &EnsembleName, clients: &Clients) -> AnyView {
         }
     }
     let remark = if unknown.is_empty() {
-        (sessions.is_empty() && clients.coverage.is_complete())
+        (sessions.is_empty() && clients.coverage.has_all_clients())
             .then(|| text.no_plaintext_clients.to_owned())
     } else {
         Some((text.unknown_clients)(&unknown.join(", ")))

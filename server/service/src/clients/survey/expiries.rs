@@ -96,8 +96,15 @@ impl ExpiryCheck {
         self.ended.drain(..self.ended.len().saturating_sub(MAX_ENDED));
     }
 
+    /// Returns the rises that the ended sessions can explain. An end is noticed a little late.
+    fn rises(&self) -> impl Iterator<Item = usize> {
+        let since = self.ended.front().map(|(at, ..)| at.plus_ms(-MIN_INTERVAL_MS));
+        let later = self.expiries.iter().filter(move |(at, _)| Some(*at) >= since);
+        later.map(|(_, count)| *count as usize)
+    }
+
     fn expired(&self) -> usize {
-        self.expiries.iter().map(|(_, count)| *count as usize).sum()
+        self.rises().sum()
     }
 
     /// Returns the client with most ended sessions, unless too many of them may have been closed.
@@ -110,7 +117,8 @@ impl ExpiryCheck {
         let (client, mut times) = ends.into_iter().max_by_key(|(_, times)| times.len())?;
         let (ended, closed) = (times.len(), self.ended.len().saturating_sub(self.expired()));
         times.dedup();
-        (times.len() >= MIN_LOST && ended >= MIN_LOST + closed).then(|| (client.clone(), ended))
+        let is_repeated = times.len().min(self.rises().count()) >= MIN_LOST;
+        (is_repeated && ended >= MIN_LOST + closed).then(|| (client.clone(), ended))
     }
 }
 
@@ -119,9 +127,9 @@ mod tests {
     use super::*;
 
     /// Lists the sessions of these hosts, each time with new ones.
-    fn loser(expired: u64, lists: &[&[&str]]) -> Option<(String, usize)> {
+    fn loser(rises: &[u64], lists: &[&[&str]]) -> Option<(String, usize)> {
         let mut check = ExpiryCheck::default();
-        check.expiries.push_back((Timestamp::from_ms(0), expired));
+        check.expiries.extend(rises.iter().map(|count| (Timestamp::from_ms(0), *count)));
         let mut ids = 0..;
         for (second, hosts) in (0..).zip(lists) {
             let listed = hosts.iter().zip(&mut ids).map(|(host, id)| (id, ((*host).into(), 10)));
@@ -133,9 +141,10 @@ mod tests {
     #[test]
     fn client_is_named_only_if_its_sessions_must_have_expired_again_and_again() {
         let repeated: &[&[&str]] = &[&["a"], &["a"], &["a", "b"], &[]];
-        assert_eq!(loser(4, repeated), Some(("a".into(), 3)));
-        assert_eq!(loser(3, repeated), None, "one of its three may have been closed");
-        assert_eq!(loser(3, &[&["a", "a", "a"], &[]]), None, "a process has ended");
-        assert_eq!(loser(3, &[&["a"], &["b"], &["c"], &[]]), None, "a rollout");
+        assert_eq!(loser(&[1, 1, 2], repeated), Some(("a".into(), 3)));
+        assert_eq!(loser(&[9], repeated), None, "others have expired at once");
+        assert_eq!(loser(&[1; 3], repeated), None, "one of its three may have been closed");
+        assert_eq!(loser(&[1; 3], &[&["a", "a", "a"], &[]]), None, "a process has ended");
+        assert_eq!(loser(&[1; 3], &[&["a"], &["b"], &["c"], &[]]), None, "a rollout");
     }
 }
