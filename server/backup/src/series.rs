@@ -177,6 +177,8 @@ pub const fn kind_of(change: &Change) -> Option<ChangeKind> {
 pub struct SeriesList<'a> {
     root: &'a ZnodePath,
     finder: SeriesFinder<()>,
+    /// Follows all changes, if the other doesn't.
+    unfiltered: Option<SeriesFinder<()>>,
     deletions: Vec<(u64, ChangeSeries)>,
     latest: Vec<ChangeSeries>,
 }
@@ -185,13 +187,17 @@ impl<'a> SeriesList<'a> {
     /// With a `kind`, the series have only such changes.
     pub fn new(root: &'a ZnodePath, kind: Option<ChangeKind>) -> Self {
         let finder = SeriesFinder { only: kind, ..SeriesFinder::new() };
-        Self { root, finder, deletions: Vec::new(), latest: Vec::new() }
+        let unfiltered = kind.map(|_| SeriesFinder::new());
+        Self { root, finder, unfiltered, deletions: Vec::new(), latest: Vec::new() }
     }
 
     /// Takes the next transaction, and the zxid before it.
     pub fn add(&mut self, previous: Zxid, transaction: &Transaction) {
-        let Self { root, finder, deletions, latest } = self;
+        let Self { root, finder, unfiltered, deletions, latest } = self;
         let subtree = |path: &str| root.contains_str(path).then_some(());
+        if let Some(unfiltered) = unfiltered {
+            unfiltered.add(transaction, previous, subtree, |_| {});
+        }
         finder.add(transaction, previous, subtree, |Series { found, named_deletes, .. }| {
             if found.deletes > 0 {
                 deletions.retain(|(_, listed)| listed.before != found.before);
@@ -209,7 +215,7 @@ impl<'a> SeriesList<'a> {
 
     /// Returns the last transaction before the deletions that a session has just made.
     pub(crate) fn before_deletions(&self, session: SessionId) -> Option<Zxid> {
-        self.finder.open.get(&(session, ()))?.before_deletions
+        self.unfiltered.as_ref().unwrap_or(&self.finder).open.get(&(session, ()))?.before_deletions
     }
 
     pub fn finish(mut self) -> Vec<ChangeSeries> {
